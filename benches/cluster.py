@@ -33,15 +33,18 @@ def wait_for(what: str, probe: Callable[[], bool], seconds: float = 60) -> None:
 class Cluster:
     """A running cluster. Call `stop` to end its nodes."""
 
-    def __init__(self, folder: pathlib.Path, binary: str | pathlib.Path, port: int, words: Iterable[str]) -> None:
-        self.binary, self.data = str(binary), folder / "data"
-        subprocess.run([self.binary, "init", "--dir", str(self.data), "--port", str(port), *words],
-                       check=True, stdout=subprocess.DEVNULL)
+    def __init__(self, folder: pathlib.Path, binary: str | pathlib.Path, port: int, words: Iterable[str],
+                 env: dict[str, str] | None = None) -> None:
+        """Creates the cluster, unless the folder has it already. `env` has additional environment variables."""
+        self.binary, self.data, env = str(binary), folder / "data", {**os.environ, **(env or {})}
+        if not self.data.exists():
+            subprocess.run([self.binary, "init", "--dir", str(self.data), "--port", str(port), *words],
+                           check=True, stdout=subprocess.DEVNULL, env=env)
         self.processes = []
         for node in sorted(self.data.glob("node-*")):
             log = open(folder / f"{node.name}.log", "ab")
             self.processes.append(subprocess.Popen(
-                [self.binary, "serve", "--config", str(node / "node.toml")], stdout=log, stderr=log))
+                [self.binary, "serve", "--config", str(node / "node.toml")], stdout=log, stderr=log, env=env))
         self.urls = [f"http://127.0.0.1:{port + 10 * i}" for i in range(len(self.processes))]
         wait_for("the nodes", self.is_ready)
 

@@ -6,7 +6,7 @@
 //! the old files are deleted when the view is dropped.
 
 use std::ops::ControlFlow;
-use std::sync::Arc;
+use std::sync::{Arc, Once};
 
 use aegis_ledger::{ArchiveError, ScanOrder, Table};
 use bytes::Bytes;
@@ -16,12 +16,13 @@ use self_cell::self_cell;
 use crate::applied::Applied;
 use crate::codec::{self, key};
 use crate::database::Database;
-use crate::schema::{Db, Family, owned_key, table_end, with_key};
+use crate::schema::{Db, Family, ZSTD_LEVEL, owned_key, table_end, with_key};
 
 /// The database to which a generation's column families belong, and the generation's number.
 pub(crate) struct GenerationOwner {
     pub(crate) database: Arc<Database>,
     pub(crate) number: u64,
+    zstd: Once,
 }
 
 /// The open column families of a generation, in the order of [`Family::ALL`].
@@ -55,21 +56,29 @@ self_cell!(
 impl Generation {
     /// Returns the column families of generation `number`, or `None` if one is missing.
     pub(crate) fn of(database: Arc<Database>, number: u64) -> Option<Self> {
-        Self::try_new(GenerationOwner { database, number }, |owner| {
-            let handle = |family: Family| {
-                let column = family.column(owner.number);
-                owner.database.db.cf_handle(&column).ok_or(())
-            };
-            Ok::<_, ()>(Columns {
-                handles: [
-                    handle(Family::Ledger)?,
-                    handle(Family::Ballots)?,
-                    handle(Family::Events)?,
-                    handle(Family::Audit)?,
-                ],
-                read: ReadOptions::default(),
-            })
-        })
+        let zstd = Once::new();
+        Self::try_new(
+            GenerationOwner {
+                database,
+                number,
+                zstd,
+            },
+            |owner| {
+                let handle = |family: Family| {
+                    let column = family.column(owner.number);
+                    owner.database.db.cf_handle(&column).ok_or(())
+                };
+                Ok::<_, ()>(Columns {
+                    handles: [
+                        handle(Family::Ledger)?,
+                        handle(Family::Ballots)?,
+                        handle(Family::Events)?,
+                        handle(Family::Audit)?,
+                    ],
+                    read: ReadOptions::default(),
+                })
+            },
+        )
         .ok()
     }
 
@@ -83,6 +92,20 @@ impl Generation {
 
     pub(crate) fn columns(&self) -> &Columns<'_> {
         self.borrow_dependent()
+    }
+
+    /// Compresses new files with zstd, until the database is closed.
+    pub(crate) fn use_zstd(&self) {
+        self.borrow_owner().zstd.call_once(|| {
+            let level = format!("{{level={ZSTD_LEVEL}}}");
+            let settings = [("compression", "kZSTD"), ("compression_opts", &level)];
+            for family in Family::ALL.into_iter().filter(|it| it.prefers_zstd()) {
+                let column = self.columns().get(family);
+                if let Err(error) = self.database().db.set_options_cf(column, &settings) {
+                    tracing::warn!(family = family.name(), %error, "cannot switch to zstd");
+                }
+            }
+        });
     }
 
     /// Reads the latest state.

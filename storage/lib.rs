@@ -49,6 +49,7 @@ mod applied;
 mod clean;
 mod codec;
 mod committee;
+mod compression;
 mod create;
 mod database;
 mod encryption;

@@ -37,6 +37,10 @@ const BLOOM_BITS_PER_KEY: f64 = 10.0;
 /// Blocks are always read, checked and decompressed as a whole. This size is small enough for reads
 /// of single keys, and large enough for a good compression.
 const BLOCK_BYTES: usize = 8 << 10;
+/// The size of blocks in the families that prefer zstd. Their rows are mostly read in order.
+const LARGE_BLOCK_BYTES: usize = 32 << 10;
+/// Higher levels hardly shrink ballots further, since signatures are most of what is left.
+pub(crate) const ZSTD_LEVEL: i32 = 1;
 /// The cache has 2 to the power of this many shards, each with its own lock. With only a few shards, each is large
 /// compared with the filter of a table file.
 const CACHE_SHARD_BITS: i32 = 2;
@@ -70,7 +74,7 @@ impl Family {
         }
     }
 
-    const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Ledger => "ledger",
             Self::Ballots => "ballots",
@@ -94,6 +98,11 @@ impl Family {
 
     const fn has_filter(self) -> bool {
         matches!(self, Self::Ledger | Self::Ballots)
+    }
+
+    /// Whether the family is [compressed](crate::compression) with zstd once that is allowed.
+    pub(crate) const fn prefers_zstd(self) -> bool {
+        matches!(self, Self::Ballots | Self::Audit)
     }
 }
 
@@ -164,11 +173,9 @@ impl Tuning {
     pub(crate) fn column(&self, name: &str) -> rocksdb::Options {
         // Column families outside a generation mostly contain the log, which is deleted soon. So they are not
         // compressed.
-        let (filter, compression) = match FamilyKind::parse(name) {
-            Some(FamilyKind::Generation { family, .. }) => {
-                (family.has_filter(), DBCompressionType::Lz4)
-            }
-            _ => (false, DBCompressionType::None),
+        let (family, compression) = match FamilyKind::parse(name) {
+            Some(FamilyKind::Generation { family, .. }) => (Some(family), DBCompressionType::Lz4),
+            _ => (None, DBCompressionType::None),
         };
         let mut column = rocksdb::Options::default();
         column.set_compression_type(compression);
@@ -179,20 +186,23 @@ impl Tuning {
         column.set_level_zero_slowdown_writes_trigger(LEVEL_ZERO_FILES_MAX);
         column.set_level_zero_stop_writes_trigger(LEVEL_ZERO_FILES_MAX);
         column.set_soft_pending_compaction_bytes_limit(0);
-        column.set_block_based_table_factory(&self.blocks(filter));
+        column.set_block_based_table_factory(&self.blocks(family));
         column
     }
 
-    fn blocks(&self, filter: bool) -> BlockBasedOptions {
+    fn blocks(&self, family: Option<Family>) -> BlockBasedOptions {
         let mut blocks = BlockBasedOptions::default();
         blocks.set_block_cache(&self.cache);
-        blocks.set_block_size(BLOCK_BYTES);
+        blocks.set_block_size(match family.is_some_and(Family::prefers_zstd) {
+            true => LARGE_BLOCK_BYTES,
+            false => BLOCK_BYTES,
+        });
         blocks.set_checksum_type(ChecksumType::XXH3);
         // With this setting, the limit of the cache includes indexes and filters, so memory does not grow with the
         // history.
         blocks.set_cache_index_and_filter_blocks(true);
         blocks.set_pin_l0_filter_and_index_blocks_in_cache(true);
-        if filter {
+        if family.is_some_and(Family::has_filter) {
             blocks.set_bloom_filter(BLOOM_BITS_PER_KEY, false);
         }
         blocks

@@ -52,6 +52,9 @@ impl StateBatch {
         let mut count = 0;
         for change in changes {
             check_size(change)?;
+            if change.value.is_some() && change.table.level().allows_zstd() {
+                generation.use_zstd();
+            }
             let column = columns.get(Family::of(change.table));
             with_key(change.table, &change.key, |key| match &change.value {
                 Some(value) => batch.put_cf(column, key, value),

@@ -24,6 +24,8 @@ use crate::log::{LogBounds, LogRecord, ReadLogError};
 use crate::log_reader;
 use crate::open::{OpenError, OpenedFolder, open};
 use crate::options::{StoreObserver, StoreOptions};
+use crate::schema::{COMMITTEE, Family, LOG};
+use crate::snapshot::estimate::STORED_BYTES;
 use crate::snapshot::{InstallError, SnapshotDir, SnapshotInfo, install};
 use crate::space::{DiskSpace, SpaceMonitor};
 use crate::state::{CommitError, StateBatch};
@@ -397,6 +399,20 @@ impl Store {
     /// Estimates the size of a snapshot of the present tables. The estimate tends to be too high.
     pub fn estimated_snapshot_bytes(&self) -> io::Result<u64> {
         crate::snapshot::estimate::snapshot_bytes(&self.inner.generation())
+    }
+
+    /// Returns the name of each column family, with the size of its files.
+    pub fn family_bytes(&self) -> io::Result<Vec<(&'static str, u64)>> {
+        let (generation, database) = (self.inner.generation(), &self.inner.database);
+        let tables =
+            Family::ALL.map(|family| (family.name(), generation.columns().get(family).clone()));
+        let others = [(LOG, database.log()), (COMMITTEE, database.committee())];
+        let mut sizes = Vec::new();
+        for (name, column) in tables.into_iter().chain(others) {
+            let bytes = database.db.property_int_value_cf(&column, STORED_BYTES);
+            sizes.push((name, bytes.map_err(io::Error::other)?.unwrap_or(0)));
+        }
+        Ok(sizes)
     }
 
     /// Measures the disk space that the store uses, including the snapshots and the ballast file. This reads the size

@@ -1,7 +1,7 @@
 //! Pages of events as JSON texts, shared by all subscribers.
 //!
 //! Most subscribers want the same newest events at the same time, so these are rendered once and cached. A subscriber
-//! that continues further back reads the tables on its own.
+//! that continues further back reads the tables on its own, and skips the events of other spaces.
 
 mod render;
 
@@ -10,7 +10,9 @@ use std::sync::Arc;
 
 use aegis_http::Holder;
 use aegis_ledger::query::{self, EventsPage};
-use aegis_ledger::{Archive, ArchiveError, EventPosition, LogIndex, ProposalNo, SpaceRecord};
+use aegis_ledger::{
+    Archive, ArchiveError, EventPosition, LogIndex, ProposalNo, ReadAccess, SpaceRecord,
+};
 use tokio::sync::watch::error::RecvError;
 use tokio::sync::{Mutex, watch};
 use tokio_tungstenite::tungstenite::Utf8Bytes;
@@ -39,8 +41,8 @@ pub(crate) struct Rendered {
 }
 
 pub(crate) enum FeedPage {
-    /// The events. Empty if there are no more yet.
-    Events(Vec<Rendered>),
+    /// The events, and the number with which the next page begins. It is that of this page if there are no more yet.
+    Events(Vec<Rendered>, u64),
     /// The events are no longer stored. The value is the position of the oldest stored event.
     Gone(EventPosition),
 }
@@ -111,8 +113,12 @@ impl Feed {
         self.service.backend.event_count()
     }
 
-    /// The page of events that begins at a number.
-    pub(crate) async fn page(&self, from: u64) -> Result<FeedPage, Problem> {
+    /// The page of events that begins at a number. It can contain events that `reader` does not see.
+    pub(crate) async fn page(&self, from: u64, reader: &ReadAccess) -> Result<FeedPage, Problem> {
+        let behind = self.event_count().borrow().saturating_sub(from);
+        if !reader.sees_all() && !usize::try_from(behind).is_ok_and(|it| it <= CACHED_EVENTS_MAX) {
+            return self.read(from, reader.clone()).await;
+        }
         let mut cache = self.cache.lock().await;
         let erased = self.service.backend.last_erasure();
         if cache.erased != erased {
@@ -123,25 +129,29 @@ impl Feed {
         }
         if from < cache.first {
             drop(cache);
-            return self.read(from).await;
+            return self.read(from, reader.clone()).await;
         }
         if from < cache.end() {
-            return Ok(FeedPage::Events(cache.page(from)));
+            let events = cache.page(from);
+            let next = from + u64::try_from(events.len()).unwrap_or(u64::MAX);
+            return Ok(FeedPage::Events(events, next));
         }
         if from > cache.end() {
             cache.restart(from);
         }
-        let page = self.read(from).await?;
-        if let FeedPage::Events(events) = &page {
+        let page = self.read(from, ReadAccess::everything()).await?;
+        if let FeedPage::Events(events, _) = &page {
             cache.extend(events);
         }
         Ok(page)
     }
 
-    async fn read(&self, from: u64) -> Result<FeedPage, Problem> {
+    async fn read(&self, from: u64, reader: ReadAccess) -> Result<FeedPage, Problem> {
         let view = self.service.backend.view(Consistency::Stale).await?;
         self.service
-            .off_thread(Holder::Node, view, move |archive| Ok(read(archive, from)?))
+            .off_thread(Holder::Node, view, move |archive| {
+                Ok(read(archive, &reader, from)?)
+            })
             .await
     }
 }
@@ -157,10 +167,10 @@ pub(crate) async fn wait_for_more_than(
         .map(drop)
 }
 
-fn read(archive: &dyn Archive, from: u64) -> Result<FeedPage, ArchiveError> {
-    let events = match query::events(archive, from, PAGE_EVENTS)? {
+fn read(archive: &dyn Archive, reader: &ReadAccess, from: u64) -> Result<FeedPage, ArchiveError> {
+    let (events, next) = match query::events_for(archive, reader, from, PAGE_EVENTS)? {
         EventsPage::Gone { oldest } => return Ok(FeedPage::Gone(oldest)),
-        EventsPage::Page { events, .. } => events,
+        EventsPage::Page { events, next } => (events, next),
     };
     let rendered = events.iter().map(|event| {
         Ok(Rendered {
@@ -172,6 +182,7 @@ fn read(archive: &dyn Archive, from: u64) -> Result<FeedPage, ArchiveError> {
     });
     Ok(FeedPage::Events(
         rendered.collect::<Result<_, ArchiveError>>()?,
+        next,
     ))
 }
 

@@ -4,6 +4,7 @@
 mod api_document;
 pub mod backend;
 mod checkpoint;
+mod compression;
 mod directory;
 mod documents;
 mod edge;
@@ -38,4 +39,4 @@ pub use directory::AgentChanges;
 pub use edge::{Edge, NoRandomness, RenderMetrics};
 pub use quorum::{Quorum, QuorumOutlook, VoterChange, outlook};
 pub use routes::openapi;
-pub use settings::{ApiSettings, EventLimits};
+pub use settings::{ApiSettings, EventLimits, RateLimits};

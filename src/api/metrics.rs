@@ -200,6 +200,8 @@ catalogue! {
         "Index of the last deleted log entry. A node that lacks this entry gets a snapshot."
     Gauge STORAGE_BYTES = "aegis_storage_bytes", Bytes;
         "Size of the data folder."
+    Gauge FAMILY_BYTES = "aegis_column_family_bytes", Bytes;
+        "Size of the files of a column family: `ballots`, `events`, `audit`, the other tables in `ledger`, Raft's `log`, or `committee`."
     Gauge DISK_FREE_BYTES = "aegis_disk_free_bytes", Bytes;
         "Free space on the data folder's file system."
     Gauge DISK_FULL = "aegis_disk_full_timestamp_seconds", Seconds;

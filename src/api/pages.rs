@@ -5,6 +5,7 @@ mod progress;
 mod session;
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_answers::{Raw, Target};
 use aegis_http::body::BodyRule;
@@ -185,6 +186,7 @@ fn problem_of(error: ApiError) -> Problem {
     match error.status {
         404 => Problem::not_found(error.detail),
         401 | 403 => Problem::unauthenticated(error.detail),
+        429 => Problem::busy(error.detail, Duration::from_secs(1)),
         _ => Problem::internal(error.detail),
     }
 }

@@ -293,7 +293,7 @@ impl Problem {
         Self::new(StatusCode::GONE, "history_gone", detail)
     }
 
-    pub(crate) fn busy(detail: &'static str, after: Duration) -> Self {
+    pub(crate) fn busy(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
         Self::new(StatusCode::TOO_MANY_REQUESTS, "busy", detail).retry_after(after)
     }
 

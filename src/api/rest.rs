@@ -18,6 +18,7 @@ use tokio::net::TcpListener;
 use tower::ServiceExt as _;
 use tower_http::cors::{AllowHeaders, AllowMethods, AllowOrigin, Any, CorsLayer};
 
+use crate::compression::{compress, forbid_if_unsafe};
 use crate::edge::Edge;
 use crate::events::{self, EVENTS_PATH};
 use crate::graphql::GraphqlEndpoint;
@@ -55,7 +56,7 @@ impl Edge {
         let shortcut = VoteShortcut::new(&self, routes::table());
         let http = HttpServer {
             name: "api",
-            handler: handler(allow_origins(&settings.origins, app), shortcut),
+            handler: handler(allow_origins(&settings.origins, compress(app)), shortcut),
             counts: connection_counts("api"),
             limits: settings.http,
             protocols: Protocols::new(&settings.http),
@@ -71,6 +72,7 @@ fn handler(app: Router, shortcut: Option<VoteShortcut>) -> Box<RequestHandler> {
     Box::new(move |mut request, source, stages| match &shortcut {
         Some(shortcut) if shortcut.matches(&request) => shortcut.answer(request, source),
         _ => {
+            forbid_if_unsafe(&mut request);
             request.extensions_mut().insert(source);
             if request.uri().path() == EVENTS_PATH {
                 request.extensions_mut().insert(stages.clone());

@@ -14,11 +14,12 @@ mod keys;
 mod members;
 mod orders;
 mod proposals;
+mod rate_limit;
+mod rates;
 mod read_pass;
 mod tokens;
 mod vote_cache;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread::available_parallelism;
@@ -27,7 +28,7 @@ use std::time::Duration;
 use aegis_http::{Holder, LimitedResource, Share};
 use aegis_ledger::{
     Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, Level, LogIndex,
-    Principal, Receipt, Refused, SpaceId, query,
+    Principal, Receipt, Refused, query,
 };
 use http::StatusCode;
 
@@ -44,8 +45,8 @@ use crate::settings::ApiSettings;
 use ballot_groups::BallotGroups;
 use ballot_trees::BallotTrees;
 use changes::ChangeNotifier;
-use draft_access::WriteRates;
 use keys::KeyCache;
+use rates::Rates;
 use tokens::TokenSettings;
 use vote_cache::VoteCache;
 
@@ -91,7 +92,7 @@ pub(crate) struct Service {
     analysis_queue: FairQueue,
     /// Limits the writes that wait for their answers.
     writes: LimitedResource,
-    pub(crate) draft_write_rates: WriteRates,
+    pub(crate) rates: Rates,
     pub(crate) draft_reads: FairQueue,
     ballot_groups: Arc<BallotGroups>,
     pub(crate) vote_cache: VoteCache,
@@ -134,7 +135,7 @@ impl Service {
             read_queue: per_core(SCANS_PER_CORE),
             analysis_queue: FairQueue::new(cores.div_ceil(2), 1),
             writes: LimitedResource::per_holder(settings.writes_max),
-            draft_write_rates: WriteRates::default(),
+            rates: Rates::new(settings.rates),
             draft_reads: FairQueue::new(DRAFT_READS.0, DRAFT_READS.1),
             vote_cache: VoteCache::default(),
             advice_cache: Arc::default(),
@@ -178,9 +179,13 @@ impl Service {
     ) -> Result<(LogIndex, Receipt), Problem> {
         identity.identify(&entry.principal);
         self.check_level(entry.command.level()).await?;
+        self.rates.admit_write(identity)?;
         let _share = self.take_write_share(identity)?;
         let repeat = entry.request.is_some().then(|| entry.clone());
         let answer = self.backend.submit(entry).await?;
+        if answer.is_refused() {
+            self.rates.count_refusal(identity);
+        }
         // The ledger compares the bytes of request bodies. This rule cannot change, or nodes of different versions
         // would disagree. But a client may repeat a request with other white space, so the commands are compared here.
         if let (Err(Refused::IdempotencyMismatch { .. }), Some(repeat)) = (&answer.outcome, repeat)
@@ -240,21 +245,6 @@ impl Service {
     pub(crate) async fn learn_spaces(&self) -> Result<(), Problem> {
         let view = self.backend.view(Consistency::Stale).await?;
         Ok(self.space_names.update(&*view.archive)?)
-    }
-
-    /// The number of undecided proposals in each space. This is not secret: everybody who may see a space may know it,
-    /// even an operator who cannot read the space's proposals.
-    pub(crate) async fn undecided(
-        &self,
-        identity: &CallerIdentity,
-        consistency: Consistency,
-    ) -> Result<BTreeMap<SpaceId, u32>, Problem> {
-        let view = self.backend.view(consistency).await?;
-        if query::core(&*view.archive)?.spaces == 0 {
-            return Ok(BTreeMap::new());
-        }
-        let count = |archive: &dyn Archive| Ok(query::undecided(archive)?);
-        self.off_thread(identity.holder(), view, count).await
     }
 
     /// Fails after a restore until the first leader has recorded the restore in the ledger, which takes a moment.

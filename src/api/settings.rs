@@ -1,6 +1,7 @@
 //! The settings of the API.
 
 use std::collections::BTreeMap;
+use std::num::NonZeroU32;
 use std::time::Duration;
 
 use aegis_crypto::Digest;
@@ -25,6 +26,7 @@ pub struct ApiSettings {
     pub body_memory_bytes: usize,
     /// The maximum number of writes of one caller that wait for their answers. Further writes get the status 429.
     pub writes_max: usize,
+    pub rates: RateLimits,
     /// The proxies whose `Forwarded` and `X-Forwarded-For` headers are trusted.
     pub trusted_proxies: Vec<IpNet>,
     /// The TLS settings of the HTTP listener. `None` means plain HTTP.
@@ -53,6 +55,7 @@ impl ApiSettings {
             reads_need_token: false,
             body_memory_bytes: 256 * 1024 * 1024,
             writes_max: 4_096,
+            rates: RateLimits::default(),
             trusted_proxies: Vec::new(),
             security: None,
             origins: Vec::new(),
@@ -70,6 +73,15 @@ impl ApiSettings {
         let url: http::Uri = self.public_url.as_ref()?.parse().ok()?;
         url.host().map(str::to_lowercase)
     }
+}
+
+/// How often one caller may do something. Further requests get the status 429. `None` stands for no limit.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct RateLimits {
+    pub reads_per_minute: Option<NonZeroU32>,
+    pub writes_per_minute: Option<NonZeroU32>,
+    /// Writes that the ledger has refused.
+    pub refusals_per_minute: Option<NonZeroU32>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

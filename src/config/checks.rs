@@ -194,6 +194,15 @@ impl ApiConfig {
         }
         checks.range("api.linger_ms", self.linger_ms, 0..=60_000);
         checks.range("api.subscribers_max", self.subscribers_max, 1..=1_000_000);
+        for (key, rate) in [
+            ("api.reads_per_minute", self.reads_per_minute),
+            ("api.writes_per_minute", self.writes_per_minute),
+            ("api.refusals_per_minute", self.refusals_per_minute),
+        ] {
+            if let Some(rate) = rate {
+                checks.range(key, rate, 1..=u32::MAX);
+            }
+        }
     }
 }
 

@@ -147,6 +147,12 @@ pub struct ApiConfig {
     pub subscribers_max: u32,
     /// Time after which a subscriber is disconnected if it does not read an event.
     pub subscriber_timeout_ms: u64,
+    /// The most reads of one caller in a minute. Default: no limit.
+    pub reads_per_minute: Option<u32>,
+    /// The most writes of one caller in a minute. Default: no limit.
+    pub writes_per_minute: Option<u32>,
+    /// The most writes of one caller in a minute that the ledger refuses. Default: no limit.
+    pub refusals_per_minute: Option<u32>,
 }
 
 impl Default for ApiConfig {
@@ -174,6 +180,9 @@ impl Default for ApiConfig {
             drain_timeout_ms: 20_000,
             subscribers_max: 1_024,
             subscriber_timeout_ms: 10_000,
+            reads_per_minute: None,
+            writes_per_minute: None,
+            refusals_per_minute: None,
         }
     }
 }

@@ -92,6 +92,9 @@ fn the_examples_show_the_defaults() {
             certificate: None,
             public_url: None,
             key: None,
+            reads_per_minute: None,
+            writes_per_minute: None,
+            refusals_per_minute: None,
             ..example.api
         };
         assert!([30_000, header_timeout_ms].contains(&example.api.header_timeout_ms));

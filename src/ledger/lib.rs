@@ -37,6 +37,7 @@ mod decisions;
 mod documents;
 mod entry;
 mod federation;
+mod indexing;
 mod look;
 mod memory;
 mod people;

@@ -113,5 +113,9 @@ pub(crate) fn render(status: &MirrorStatus, gossip: &GossipStatus) -> String {
     let render = |metric: &MirrorMetric| {
         metrics::render(metric.name, metric.help, (metric.samples)(status, gossip))
     };
-    METRICS.iter().map(render).collect()
+    METRICS
+        .iter()
+        .map(render)
+        .chain([aegis_probes::process::render()])
+        .collect()
 }

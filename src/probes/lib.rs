@@ -7,6 +7,7 @@
 
 mod health;
 pub mod metrics;
+pub mod process;
 mod routes;
 mod task;
 

@@ -1,5 +1,7 @@
 //! Writes metrics in Prometheus' text format.
 
+use std::fmt::Display;
+
 pub const CONTENT_TYPE: &str = "text/plain; version=0.0.4";
 
 /// The metric by which alerts tell a service from a node. Every service has it.
@@ -35,7 +37,7 @@ pub fn labelled<'v>(label: &str, values: impl IntoIterator<Item = (&'v str, u64)
 
 /// Writes one metric. It is a counter if its name ends with `_total`, and otherwise a gauge.
 #[must_use]
-pub fn render(name: &str, help: &str, samples: Samples) -> String {
+pub fn render(name: &str, help: &str, samples: Vec<(String, impl Display)>) -> String {
     let kind = match name.ends_with("_total") {
         true => "counter",
         false => "gauge",

@@ -7,6 +7,7 @@ use http::{StatusCode, header};
 
 use crate::health::{ServiceHealth, TaskReading};
 use crate::metrics::{self, CONTENT_TYPE, INFO_HELP, INFO_NAME, Samples};
+use crate::process;
 
 const OK: &str = "ok\n";
 
@@ -81,7 +82,11 @@ fn render(service: &str, health: &ServiceHealth) -> String {
     let render = |metric: &ServiceMetric| {
         metrics::render(metric.name, metric.help, (metric.samples)(service, &tasks))
     };
-    METRICS.iter().map(render).collect()
+    METRICS
+        .iter()
+        .map(render)
+        .chain([process::render()])
+        .collect()
 }
 
 #[cfg(test)]

@@ -31,5 +31,5 @@ pub use statements::{
     attest, certificate, committee_of, registration_claims, sign_command, sign_vote, signed,
     unattested,
 };
-pub use tables::{BatchTables, Tables};
+pub use tables::{BatchTables, CountedTables, Tables};
 pub use world::{Log, START_MS, World, accept_all_signatures};

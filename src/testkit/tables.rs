@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::ops::{Bound, ControlFlow};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 
 use aegis_crypto::Digest;
 use aegis_ledger::*;
@@ -177,6 +178,10 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         | Table::Justifications
         | Table::Texts
         | Table::MovedReasons
+        | Table::IndexProgress
+        | Table::SharedElectorates
+        | Table::ElectorateParts
+        | Table::PartUses
         | Table::Certificates
         | Table::Results
         | Table::Tree => Change {
@@ -186,6 +191,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         },
         Table::Open
         | Table::VotesByVoter
+        | Table::SpaceIndex
         | Table::RequestExpiry
         | Table::ClusterProposals
         | Table::Demands
@@ -218,6 +224,34 @@ impl Archive for Tables {
             .map(|((_, key), value)| (key.as_slice(), value.as_slice()));
         in_order(rows, order, visit);
         Ok(())
+    }
+}
+
+/// Tables that count the rows that are read, and the searches for rows.
+pub struct CountedTables {
+    pub tables: Tables,
+    pub reads: Arc<AtomicU64>,
+}
+
+impl Archive for CountedTables {
+    fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
+        self.reads.fetch_add(1, Ordering::SeqCst);
+        self.tables.get(table, key)
+    }
+
+    fn scan(
+        &self,
+        table: Table,
+        from: &[u8],
+        to: Option<&[u8]>,
+        order: ScanOrder,
+        visit: Visitor<'_>,
+    ) -> Result<(), ArchiveError> {
+        self.reads.fetch_add(1, Ordering::SeqCst);
+        self.tables.scan(table, from, to, order, &mut |key, value| {
+            self.reads.fetch_add(1, Ordering::SeqCst);
+            visit(key, value)
+        })
     }
 }
 

@@ -7,10 +7,11 @@ use aegis_crypto::Digest;
 use aegis_ledger::Table;
 use bytes::Bytes;
 use sha2::{Digest as _, Sha256};
+use zstd::zstd_safe;
 
 use super::{
     BadSnapshot, CHUNK_BYTES_MAX, FOOTER_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD,
-    MAGIC, RECORD_HEAD, SnapshotHeader, SnapshotInfo, VERSION, position,
+    LZ4_VERSION, MAGIC, RECORD_HEAD, SnapshotHeader, SnapshotInfo, ZSTD_VERSION, position,
 };
 use crate::applied::Applied;
 use crate::state::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
@@ -89,6 +90,7 @@ fn bounded(
 pub struct SnapshotReader<R> {
     source: HashingReader<BufReader<R>>,
     header: SnapshotHeader,
+    allows_zstd: bool,
 }
 
 impl<R: Read> SnapshotReader<R> {
@@ -99,8 +101,16 @@ impl<R: Read> SnapshotReader<R> {
             hash: Sha256::new(),
             bytes: 0,
         };
-        let header = read_header(&mut source)?;
-        Ok(Self { source, header })
+        let (version, header) = read_header(&mut source)?;
+        Ok(Self {
+            source,
+            header,
+            allows_zstd: version == ZSTD_VERSION,
+        })
+    }
+
+    pub(super) const fn allows_zstd(&self) -> bool {
+        self.allows_zstd
     }
 
     pub fn header(&self) -> &SnapshotHeader {
@@ -116,8 +126,8 @@ impl<R: Read> SnapshotReader<R> {
         let mut order = RecordOrder::default();
         let mut frame = SnapshotPart::default();
         loop {
-            match frame.read(&mut self.source)? {
-                FrameKind::Chunk => {
+            match frame.read(&mut self.source, self.allows_zstd)? {
+                FrameKind::Lz4Chunk | FrameKind::ZstdChunk => {
                     order.check(&frame.raw)?;
                     visit(Chunk { raw: &frame.raw })?;
                 }
@@ -142,14 +152,16 @@ impl<R: Read> SnapshotReader<R> {
     }
 }
 
-fn read_header<R: Read>(source: &mut HashingReader<R>) -> Result<SnapshotHeader, BadSnapshot> {
+fn read_header<R: Read>(
+    source: &mut HashingReader<R>,
+) -> Result<(u16, SnapshotHeader), BadSnapshot> {
     let magic = source.array()?;
     if magic != MAGIC {
         return Err(BadSnapshot::Magic { found: magic });
     }
     let version = source.array()?;
     let found = u16::from_be_bytes(version);
-    if found != VERSION {
+    if ![LZ4_VERSION, ZSTD_VERSION].contains(&found) {
         return Err(BadSnapshot::Newer { found });
     }
     let len = source.array()?;
@@ -173,14 +185,15 @@ fn read_header<R: Read>(source: &mut HashingReader<R>) -> Result<SnapshotHeader,
         .split_first_chunk::<8>()
         .expect("a header's head has 48 bytes");
     let index = index.try_into().expect("a header's head has 48 bytes");
-    Ok(SnapshotHeader {
+    let header = SnapshotHeader {
         cluster_id: Digest::from_bytes(*cluster_id),
         incarnation: u64::from_be_bytes(*incarnation),
         applied: Applied {
             index: u64::from_be_bytes(index),
             bytes: Bytes::copy_from_slice(applied),
         },
-    })
+    };
+    Ok((found, header))
 }
 
 fn check_checksum(part: &'static str, stored: [u8; 4], computed: u32) -> Result<(), BadSnapshot> {
@@ -204,13 +217,19 @@ struct SnapshotPart {
 }
 
 impl SnapshotPart {
-    fn read<R: Read>(&mut self, source: &mut HashingReader<R>) -> Result<FrameKind, BadSnapshot> {
+    fn read<R: Read>(
+        &mut self,
+        source: &mut HashingReader<R>,
+        allows_zstd: bool,
+    ) -> Result<FrameKind, BadSnapshot> {
         let head: [u8; 9] = source.array()?;
         let [found, r0, r1, r2, r3, s0, s1, s2, s3] = head;
         let (raw_len, stored_len) = ([r0, r1, r2, r3], [s0, s1, s2, s3]);
         let stored_checksum = source.array()?;
-        let (kind, part, max) = if found == FrameKind::Chunk as u8 {
-            (FrameKind::Chunk, "chunk", CHUNK_BYTES_MAX)
+        let (kind, part, max) = if found == FrameKind::Lz4Chunk as u8 {
+            (FrameKind::Lz4Chunk, "chunk", CHUNK_BYTES_MAX)
+        } else if found == FrameKind::ZstdChunk as u8 && allows_zstd {
+            (FrameKind::ZstdChunk, "chunk", CHUNK_BYTES_MAX)
         } else if found == FrameKind::Footer as u8 {
             (FrameKind::Footer, "footer", FOOTER_BYTES_MAX)
         } else {
@@ -218,7 +237,10 @@ impl SnapshotPart {
         };
         let raw_len = bounded(part, raw_len, 1, max)?;
         let stored_len = match kind {
-            FrameKind::Chunk => {
+            FrameKind::ZstdChunk => {
+                bounded(part, stored_len, 1, zstd_safe::compress_bound(raw_len))?
+            }
+            FrameKind::Lz4Chunk => {
                 let bound = lz4_flex::block::get_maximum_output_size(raw_len);
                 bounded(part, stored_len, 1, bound)?
             }
@@ -227,20 +249,20 @@ impl SnapshotPart {
         source.fill(&mut self.stored, stored_len)?;
         let computed = crc32c::crc32c_append(crc32c::crc32c(&head), &self.stored);
         check_checksum(part, stored_checksum, computed)?;
-        if kind == FrameKind::Chunk {
-            self.decompress(raw_len)?;
+        if kind != FrameKind::Footer {
+            self.decompress(kind, raw_len)?;
         }
         Ok(kind)
     }
 
-    fn decompress(&mut self, raw_len: usize) -> Result<(), BadSnapshot> {
+    fn decompress(&mut self, kind: FrameKind, raw_len: usize) -> Result<(), BadSnapshot> {
         self.raw.resize(raw_len, 0);
-        let found =
-            lz4_flex::block::decompress_into(&self.stored, &mut self.raw).map_err(|error| {
-                BadSnapshot::Compression {
-                    reason: error.to_string(),
-                }
-            })?;
+        let found = match kind {
+            FrameKind::ZstdChunk => decompress_zstd(&self.stored, &mut self.raw),
+            _ => lz4_flex::block::decompress_into(&self.stored, &mut self.raw)
+                .map_err(|error| error.to_string()),
+        };
+        let found = found.map_err(|reason| BadSnapshot::Compression { reason })?;
         if found != raw_len {
             return Err(BadSnapshot::Length {
                 part: "decompressed chunk",
@@ -251,6 +273,17 @@ impl SnapshotPart {
         }
         Ok(())
     }
+}
+
+/// Accepts only one frame of the standard format. The library also has decoders for drafts of it, which are not meant for
+/// untrusted input.
+fn decompress_zstd(stored: &[u8], raw: &mut [u8]) -> Result<usize, String> {
+    let is_one_frame = stored.starts_with(&zstd_safe::MAGICNUMBER.to_le_bytes())
+        && zstd_safe::find_frame_compressed_size(stored) == Ok(stored.len());
+    if !is_one_frame {
+        return Err("it is not a zstd frame".to_owned());
+    }
+    zstd::bulk::decompress_to_buffer(stored, raw).map_err(|error| error.to_string())
 }
 
 /// Counts the records, and checks that they are in ascending order.

@@ -8,9 +8,11 @@ use aegis_ledger::{ArchiveError, Table};
 use sha2::{Digest as _, Sha256};
 
 use super::{
-    CHUNK_BYTES, CHUNK_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD, MAGIC, RECORD_HEAD,
-    SnapshotHeader, SnapshotInfo, VERSION, position,
+    CHUNK_BYTES, CHUNK_BYTES_MAX, FrameKind, HEADER_BYTES_MAX, HEADER_HEAD, LZ4_VERSION, MAGIC,
+    RECORD_HEAD, SnapshotHeader, SnapshotInfo, ZSTD_VERSION, position,
 };
+use crate::compression::allows_zstd;
+use crate::schema::{Family, ZSTD_LEVEL};
 use crate::state::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
 use crate::view::StoreView;
 
@@ -31,8 +33,15 @@ pub enum SaveError {
 /// Writes the snapshot of a view to `sink`, which should be buffered. The caller must sync the file.
 pub fn write_snapshot(view: &StoreView, sink: impl Write) -> Result<SnapshotInfo, SaveError> {
     let header = SnapshotHeader::of(view)?.ok_or(SaveError::NothingApplied)?;
-    let mut encoder = Encoder::begin(sink, header)?;
+    let allows_zstd = allows_zstd(&view.reader())?;
+    let version = if allows_zstd {
+        ZSTD_VERSION
+    } else {
+        LZ4_VERSION
+    };
+    let mut encoder = Encoder::begin(sink, version, header)?;
     for table in Table::ALL {
+        encoder.set_zstd(allows_zstd && Family::of(table).prefers_zstd())?;
         encoder.table(view, table)?;
     }
     encoder.finish()
@@ -42,25 +51,33 @@ struct Encoder<W> {
     sink: HashingWriter<W>,
     header: SnapshotHeader,
     raw: Vec<u8>,
-    compressed: Vec<u8>,
+    uses_zstd: bool,
     records: [u64; Table::ALL.len()],
     chunks: u64,
     raw_bytes: u64,
 }
 
 impl<W: Write> Encoder<W> {
-    fn begin(sink: W, header: SnapshotHeader) -> Result<Self, SaveError> {
+    fn begin(sink: W, version: u16, header: SnapshotHeader) -> Result<Self, SaveError> {
         let mut sink = HashingWriter::new(sink);
-        sink.write(&encode_header(&header)?)?;
+        sink.write(&encode_header(version, &header)?)?;
         Ok(Self {
             sink,
             header,
             raw: Vec::with_capacity(CHUNK_BYTES),
-            compressed: Vec::new(),
+            uses_zstd: false,
             records: [0; Table::ALL.len()],
             chunks: 0,
             raw_bytes: 0,
         })
+    }
+
+    fn set_zstd(&mut self, uses_zstd: bool) -> io::Result<()> {
+        if uses_zstd != self.uses_zstd {
+            self.chunk()?;
+            self.uses_zstd = uses_zstd;
+        }
+        Ok(())
     }
 
     fn table(&mut self, view: &StoreView, table: Table) -> Result<(), SaveError> {
@@ -96,13 +113,15 @@ impl<W: Write> Encoder<W> {
         if self.raw.is_empty() {
             return Ok(());
         }
-        let bound = lz4_flex::block::get_maximum_output_size(self.raw.len());
-        self.compressed.resize(bound, 0);
-        let len = lz4_flex::block::compress_into(&self.raw, &mut self.compressed)
-            .expect("the buffer has LZ4's bound for this input");
+        let (kind, compressed) = match self.uses_zstd {
+            true => (
+                FrameKind::ZstdChunk,
+                zstd::bulk::compress(&self.raw, ZSTD_LEVEL)?,
+            ),
+            false => (FrameKind::Lz4Chunk, lz4_flex::block::compress(&self.raw)),
+        };
         let raw_len = length(self.raw.len(), CHUNK_BYTES_MAX);
-        self.sink
-            .frame(FrameKind::Chunk, raw_len, &self.compressed[..len])?;
+        self.sink.frame(kind, raw_len, &compressed)?;
         self.raw.clear();
         self.chunks += 1;
         Ok(())
@@ -144,7 +163,7 @@ fn length(len: usize, max: usize) -> u32 {
     u32::try_from(len).expect("records that are too long for a snapshot are never committed")
 }
 
-fn encode_header(header: &SnapshotHeader) -> Result<Vec<u8>, SaveError> {
+fn encode_header(version: u16, header: &SnapshotHeader) -> Result<Vec<u8>, SaveError> {
     let applied = &header.applied;
     let len = HEADER_HEAD + applied.bytes.len();
     if len > HEADER_BYTES_MAX {
@@ -155,7 +174,7 @@ fn encode_header(header: &SnapshotHeader) -> Result<Vec<u8>, SaveError> {
     }
     let mut bytes = Vec::with_capacity(len + 18);
     bytes.extend_from_slice(&MAGIC);
-    bytes.extend_from_slice(&VERSION.to_be_bytes());
+    bytes.extend_from_slice(&version.to_be_bytes());
     bytes.extend_from_slice(&length(len, HEADER_BYTES_MAX).to_be_bytes());
     bytes.extend_from_slice(header.cluster_id.as_bytes());
     bytes.extend_from_slice(&header.incarnation.to_be_bytes());

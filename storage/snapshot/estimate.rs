@@ -7,7 +7,7 @@ use crate::generation::Generation;
 use crate::schema::Family;
 
 /// RocksDB's property for the size of the current files of a column family.
-const STORED_BYTES: &str = "rocksdb.live-sst-files-size";
+pub(crate) const STORED_BYTES: &str = "rocksdb.live-sst-files-size";
 
 /// Returns the size of the tables in files and in memory. A snapshot is usually smaller, since it is compressed in larger
 /// blocks, and has neither indexes nor overwritten rows.

@@ -167,6 +167,9 @@ where
 {
     let database = generation.database();
     let columns = generation.columns();
+    if reader.allows_zstd() {
+        generation.use_zstd();
+    }
     let info = reader.read(|chunk: Chunk<'_>| {
         let mut batch = WriteBatch::with_capacity_bytes(chunk.bytes());
         for record in chunk.records() {

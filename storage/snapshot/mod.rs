@@ -5,17 +5,17 @@
 //!
 //! ```text
 //! magic          8   "AEGISNAP"
-//! version        2   1
+//! version        2   1, or 2 if chunks may be compressed with zstd
 //! header length  4
 //! header             cluster id 32, incarnation 8, applied index 8, applied bytes
 //! checksum       4   CRC-32C of everything above
 //!
 //! chunk, repeated:
-//!   kind         1   1
+//!   kind         1   1 for LZ4, 3 for zstd
 //!   raw length   4
 //!   length       4
 //!   checksum     4   CRC-32C of the three fields above and the bytes below
-//!   bytes            an LZ4 block of records, each:
+//!   bytes            an LZ4 block or a zstd frame of records, each:
 //!                    table 1, key length 4, value length 4, key, value
 //!
 //! footer:
@@ -29,9 +29,9 @@
 //! ```
 //!
 //! Records are in ascending order of table and key, without duplicates. A chunk ends with the
-//! record with which it reaches [`CHUNK_BYTES`]. Nothing in the file depends on the node or the
-//! clock: the same state at the same position gives the same bytes on every node, so a transfer can
-//! continue with another leader.
+//! record with which it reaches [`CHUNK_BYTES`], and before a table with another compression.
+//! Nothing in the file depends on the node or the clock: the same state at the same position gives
+//! the same bytes on every node, so a transfer can continue with another leader.
 //!
 //! A reader trusts no length: each has a limit, and only one chunk is in memory. A file is known to
 //! be complete only when [`SnapshotReader::read`] has returned.
@@ -63,8 +63,10 @@ use crate::state::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
 use crate::view::StoreView;
 
 const MAGIC: [u8; 8] = *b"AEGISNAP";
-/// The version of the format that is written, and the newest that can be read.
-const VERSION: u16 = 1;
+/// The version of the format that released versions read.
+const LZ4_VERSION: u16 = 1;
+/// The version of the format for tables that [allow zstd](crate::compression), and the newest that can be read.
+const ZSTD_VERSION: u16 = 2;
 /// A chunk ends with the record with which it reaches this size, in bytes before compression.
 const CHUNK_BYTES: usize = 256 << 10;
 /// The size of the table, the key length and the value length, which precede each record.
@@ -82,8 +84,9 @@ const HEADER_HEAD: usize = 48;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 enum FrameKind {
-    Chunk = 1,
+    Lz4Chunk = 1,
     Footer = 2,
+    ZstdChunk = 3,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -149,7 +152,9 @@ pub enum BadSnapshot {
     },
     #[error("the file is not a snapshot: it begins with {found:02x?}")]
     Magic { found: [u8; 8] },
-    #[error("the snapshot has format {found}, but this version knows only {VERSION}")]
+    #[error(
+        "the snapshot has format {found}, but this version knows only the formats up to {ZSTD_VERSION}"
+    )]
     Newer { found: u16 },
     /// A length is outside its limits.
     #[error("the length of the {part} is {found}, which is not between {min} and {max}")]

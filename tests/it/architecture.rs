@@ -239,6 +239,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "aegis-ledger",
             "aegis-pbft",
             "aegis-peers",
+            "aegis-probes",
             "aegis-raft",
             "aegis-storage",
             "aegis-verify",

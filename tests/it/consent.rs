@@ -2,7 +2,7 @@
 
 mod changed_fields;
 mod changed_fields_of_servers;
-mod lying_node;
+pub mod lying_node;
 
 use std::fs;
 use std::io::Write as _;

@@ -201,6 +201,9 @@ follow() {
         space=$(aegis -o json space show board | json '["id"]')
         run "${line/9f2c01d4e8a7b365/$space}"
         ;;
+    'aegis space export '* | 'aegis verify --export '*)
+        run "$line --accept-founding founding.json --accept-founding founding-2.json"
+        ;;
     *' --watch') timeout 2 $line || [ $? = 124 ] ;;
     # disasters.sh runs these on separate hosts.
     *' --replaces '* | *' --plan '*) ;;

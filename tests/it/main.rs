@@ -42,6 +42,7 @@ mod erasures;
 mod events;
 mod everything;
 mod examples;
+mod exports;
 mod faults;
 mod federations;
 mod forked;

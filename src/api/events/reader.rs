@@ -8,7 +8,7 @@ use zeroize::Zeroizing;
 
 use crate::backend::{Consistency, LedgerView};
 use crate::edge::Edge;
-use crate::feed::Rendered;
+use crate::feed::{FeedPage, Rendered};
 use crate::problem::Problem;
 use crate::service::CallerIdentity;
 
@@ -42,6 +42,10 @@ impl EventReader {
         };
         reader.update_read_access(view)?;
         Ok(reader)
+    }
+
+    pub(super) async fn page(&self, from: u64) -> Result<FeedPage, Problem> {
+        self.edge.feed.page(from, &self.read_access).await
     }
 
     pub(super) fn sees(&self, event: &Rendered) -> bool {

@@ -110,9 +110,9 @@ impl SseClient {
     /// The wanted events of the next page, or `None` if they cannot be read. The client gets the reason when it
     /// reconnects.
     async fn page(&mut self) -> Option<Bytes> {
-        let events = match self.edge.feed.page(self.next).await {
-            Ok(FeedPage::Events(events)) if !events.is_empty() => events,
-            Ok(FeedPage::Events(_) | FeedPage::Gone(_)) => return None,
+        let (events, next) = match self.reader.page(self.next).await {
+            Ok(FeedPage::Events(events, next)) if next > self.next => (events, next),
+            Ok(FeedPage::Events(..) | FeedPage::Gone(_)) => return None,
             Err(problem) => {
                 tracing::warn!(detail = problem.detail(), "events cannot be read");
                 return None;
@@ -120,8 +120,8 @@ impl SseClient {
         };
         let mut text = BytesMut::new();
         let mut sent = 0;
+        self.next = next;
         for event in events {
-            self.next += 1;
             let is_new = self.position.is_none_or(|first| event.position >= first);
             let is_wanted = self
                 .proposal

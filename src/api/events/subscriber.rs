@@ -191,9 +191,9 @@ impl Subscriber {
 
     /// Sends the events of one page, and returns the number of the next event.
     async fn send_page(&mut self, from: u64, position: Option<EventPosition>) -> Result<u64, End> {
-        let events = match self.edge.feed.page(from).await {
-            Ok(FeedPage::Events(events)) if !events.is_empty() => events,
-            Ok(FeedPage::Events(_)) => {
+        let (events, next) = match self.reader.page(from).await {
+            Ok(FeedPage::Events(events, next)) if next > from => (events, next),
+            Ok(FeedPage::Events(..)) => {
                 // Do not read the page again: if the events never appear, the loop would never end.
                 tracing::warn!(from, "announced events are missing");
                 return Err(End::Failed);
@@ -203,9 +203,7 @@ impl Subscriber {
                 return Err(End::of(&problem));
             }
         };
-        let mut next = from;
         for event in events {
-            next += 1;
             let is_visible = self.reader.sees(&event);
             if is_visible && position.is_none_or(|position| event.position >= position) {
                 self.send(Message::Text(event.text)).await?;

@@ -27,13 +27,9 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let page = parameters.page::<SpaceId>()?;
     let consistency = parameters.finish()?;
-    let undecided = call
-        .service()
-        .undecided(&call.identity, consistency)
-        .await?;
     let read = move |archive: &dyn Archive| {
         let found = query::spaces(archive, page.after.as_ref(), page.limit)?;
-        let now = clock(archive)?;
+        let (undecided, now) = (query::undecided(archive)?, clock(archive)?);
         let list_page = ListPage::fill(found.items, found.next, |space| {
             let open = undecided.get(&space.id).copied().unwrap_or(0);
             let title = query::look(archive, Some(&space.id))?.title;
@@ -59,16 +55,12 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let name = call.named_space()?;
     let consistency = call.query()?.finish()?;
-    let undecided = call
-        .service()
-        .undecided(&call.identity, consistency)
-        .await?;
-    call.service().learn_spaces().await?;
+    call.limit_to_space(&name);
     let names = Arc::clone(&call.service().space_names);
     let read = move |archive: &dyn Archive| {
         let space = names.find(archive, &name)?;
         let space = space.ok_or_else(|| Problem::unknown_space(&name))?;
-        let open = undecided.get(&space.id).copied().unwrap_or(0);
+        let open = query::undecided(archive)?.remove(&space.id).unwrap_or(0);
         let title = query::look(archive, Some(&space.id))?.title;
         Ok(Space::new(space, title, open, clock(archive)?))
     };

@@ -116,6 +116,11 @@ impl Call {
         Ok(parameters)
     }
 
+    /// Limits later reads to a space, unless the parameter `space` names one. Call `query` first.
+    pub(crate) fn limit_to_space(&self, name: &Name) {
+        self.space.get_or_init(|| name.clone());
+    }
+
     /// The space in the parameter `space`. Call `query` first, which reads it.
     pub(crate) fn requested_space(&self) -> Option<&Name> {
         self.space.get()
@@ -206,6 +211,10 @@ impl Call {
                 self.service().read_access(&self.identity, token, view)?
             }
         };
+        // A handler that waits for a change reads several times.
+        if self.read_access.get().is_none() {
+            self.service().rates.admit_read(&self.identity)?;
+        }
         if read_access.is_operator && self.operators_read_all {
             read_access = ReadAccess::everything();
         }

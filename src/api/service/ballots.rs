@@ -11,6 +11,7 @@ use aegis_ledger::{
 };
 
 use super::keys::{ClaimedSigner, SignerKey, bad_signature};
+use super::rates::RateExceeded;
 use super::{CallerIdentity, Service, batch, to_result};
 use crate::backend::{Backend, Consistency};
 use crate::problem::Problem;
@@ -82,12 +83,46 @@ impl Service {
         };
         self.check_level(ballot.signed.level()).await?;
         identity.identify(&Principal::Agent(signer.agent));
+        if let Err(exceeded) = self.rates.admit_write(identity) {
+            self.only_first_ballots(identity, vec![Ok(ballot.clone())], exceeded)
+                .await?;
+        }
         let _share = self.take_write_share(identity)?;
         let (index, receipt) = self.ballot_groups.cast(ballot).await?;
         match receipt {
             Ok(receipt) => Ok((index, receipt)),
-            Err(refusal) => Err(self.problem_with_ballot(refusal).await.at(index)),
+            Err(refusal) => {
+                self.rates.count_refusal(identity);
+                Err(self.problem_with_ballot(refusal).await.at(index))
+            }
         }
+    }
+
+    /// Refuses the ballots of a caller that has exceeded a rate, except the first ballot of each voter in a round. Fails if
+    /// none is left.
+    async fn only_first_ballots(
+        &self,
+        identity: &CallerIdentity,
+        mut ballots: Vec<Result<ReceivedBallot, Problem>>,
+        exceeded: RateExceeded,
+    ) -> Result<Vec<Result<ReceivedBallot, Problem>>, Problem> {
+        let view = self.backend.view(Consistency::Linearizable).await?;
+        let backend = Arc::clone(&self.backend);
+        let sift = move |archive: &dyn Archive| {
+            let now = query::core(archive)?.time.max(backend.now());
+            for item in &mut ballots {
+                let Ok(ballot) = item else { continue };
+                let (checked, reason) = (ballot.signed.ballot(), ballot.justification.as_deref());
+                if !query::is_first_ballot(archive, backend.genesis(), checked, reason, now)? {
+                    *item = Err(exceeded.into());
+                }
+            }
+            match ballots.iter().any(Result::is_ok) {
+                true => Ok(ballots),
+                false => Err(exceeded.into()),
+            }
+        };
+        self.off_thread(identity.holder(), view, sift).await
     }
 
     /// A node turns no voter away while the vote is open by its own clock. The validators have got the ballot, and object
@@ -126,7 +161,11 @@ impl Service {
                 *ballot = Err(problem);
             }
         }
-        let (good, positions) = batch::split(self.check_signatures(identity, ballots).await?);
+        let mut ballots = self.check_signatures(identity, ballots).await?;
+        if let Err(exceeded) = self.rates.admit_write(identity) {
+            ballots = self.only_first_ballots(identity, ballots, exceeded).await?;
+        }
+        let (good, positions) = batch::split(ballots);
         if good.is_empty() {
             return Ok((None, positions.fill::<_, Problem>(Vec::new())?));
         }
@@ -148,7 +187,11 @@ impl Service {
     ) -> Result<(LogIndex, Vec<Result<CastReceipt, Refusal>>), Problem> {
         identity.identify(&Principal::Voters);
         let _share = self.take_write_share(identity)?;
-        match to_result(self.backend.cast(ballots).await?)? {
+        let answer = self.backend.cast(ballots).await?;
+        if answer.is_refused() {
+            self.rates.count_refusal(identity);
+        }
+        match to_result(answer)? {
             (index, Receipt::Cast(receipts)) => Ok((index, receipts)),
             _ => Err(Problem::wrong_receipt()),
         }

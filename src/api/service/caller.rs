@@ -4,7 +4,7 @@ use std::sync::OnceLock;
 
 use aegis_crypto::Digest;
 use aegis_http::Holder;
-use aegis_ledger::{Principal, RequestKey, TokenNo};
+use aegis_ledger::{Principal, RequestKey};
 
 use super::Service;
 use crate::problem::Problem;
@@ -28,6 +28,17 @@ pub(crate) struct ApiCaller<'a> {
 pub(crate) struct CallerIdentity {
     client: Holder,
     authenticated: OnceLock<Holder>,
+    /// The holder of the request's token.
+    bearer: OnceLock<Holder>,
+}
+
+/// The caller whose rates count.
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum RatedCaller {
+    Bearer(Holder),
+    /// An address, and the signer if there is one. Anybody can send a signed text again, which must not use up the
+    /// allowance that its signer has elsewhere.
+    At(Holder, Option<Holder>),
 }
 
 impl CallerIdentity {
@@ -36,6 +47,7 @@ impl CallerIdentity {
         Self {
             client,
             authenticated: OnceLock::new(),
+            bearer: OnceLock::new(),
         }
     }
 
@@ -45,9 +57,22 @@ impl CallerIdentity {
             .get_or_init(|| Holder::Principal(principal.clone()));
     }
 
-    /// Records that the caller has a token with a role.
-    pub(super) fn identify_by_token(&self, token: TokenNo) {
-        self.authenticated.get_or_init(|| Holder::Token(token));
+    /// Records that the caller has a valid token.
+    pub(super) fn identify_by_token(&self, bearer: Holder) {
+        self.authenticated.get_or_init(|| bearer.clone());
+        self.bearer.get_or_init(|| bearer);
+    }
+
+    /// Returns `None` for the administrator's token, which has no limits.
+    pub(super) fn rated(&self) -> Option<RatedCaller> {
+        match self.bearer.get() {
+            Some(Holder::Principal(Principal::Administrator)) => None,
+            Some(bearer) => Some(RatedCaller::Bearer(bearer.clone())),
+            None => Some(RatedCaller::At(
+                self.client.clone(),
+                self.authenticated_holder(),
+            )),
+        }
     }
 
     /// The caller's identity, if it was recorded.

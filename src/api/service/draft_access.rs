@@ -2,9 +2,7 @@
 //!
 //! These requests work without a Raft majority, so the rights come from this node's own tables.
 
-use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use aegis_drafts::Actor;
 use aegis_ledger::{AgentId, AgentRecord, Archive, Principal, Role, SpaceId, query};
@@ -16,8 +14,6 @@ use crate::problem::Problem;
 
 /// A node that no leader has answered for this long no longer trusts the rights that it knows.
 const RIGHTS_AGE_MAX: Duration = Duration::from_secs(7 * 86_400);
-const WRITES_PER_SECOND_MAX: u32 = 20;
-const SECOND: Duration = Duration::from_secs(1);
 
 /// The proof of identity in a request.
 pub(crate) enum DraftCredential<'a> {
@@ -151,55 +147,5 @@ impl Service {
         }
         drop(view);
         Ok(self.backend.view(Consistency::Linearizable).await?)
-    }
-}
-
-/// Limits the writes of each agent, with the generic cell rate algorithm.
-#[derive(Default)]
-pub(crate) struct WriteRates(Mutex<RateTable>);
-
-#[derive(Default)]
-struct RateTable {
-    /// The time at which each agent has its whole allowance again.
-    rested_at: BTreeMap<AgentId, Instant>,
-    /// The size of the table at which rested agents are removed.
-    sweep_at: usize,
-}
-
-impl WriteRates {
-    pub(crate) fn admit(&self, agent: &AgentId, now: Instant) -> Result<(), Problem> {
-        let mut table = self.0.lock().unwrap_or_else(PoisonError::into_inner);
-        if table.rested_at.len() >= table.sweep_at {
-            table.rested_at.retain(|_, rested_at| *rested_at > now);
-            table.sweep_at = 2 * table.rested_at.len() + 64;
-        }
-        let rested_at = table.rested_at.entry(agent.clone()).or_insert(now);
-        let next = now.max(*rested_at) + SECOND / WRITES_PER_SECOND_MAX;
-        if next > now + SECOND {
-            let detail =
-                "an agent can write 20 times a second; send this write again after a pause";
-            return Err(Problem::busy(detail, SECOND));
-        }
-        *rested_at = next;
-        Ok(())
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn each_agent_can_write_twenty_times_a_second() {
-        let (rates, start) = (WriteRates::default(), Instant::now());
-        let admitted = |agent: &str, after_ms| {
-            let (agent, now) = (agent.parse().unwrap(), Duration::from_millis(after_ms));
-            let attempts = (0..100).map(|_| rates.admit(&agent, start + now));
-            attempts.flatten().count()
-        };
-        assert_eq!(admitted("ada", 0), 20);
-        assert_eq!(admitted("ben", 0), 20);
-        assert_eq!(admitted("ada", 250), 5);
-        assert_eq!(admitted("ada", 60_000), 20);
     }
 }

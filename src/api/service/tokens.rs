@@ -4,6 +4,7 @@
 //! its record, and the record has the secret's digest. Digests are compared in constant time.
 
 use aegis_crypto::Digest;
+use aegis_http::Holder;
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, Command, Entry, LogIndex, Principal, ReadAccess, Receipt, Role,
     TokenGrant, TokenHolder, TokenNo, TokenRole, query,
@@ -123,10 +124,10 @@ impl TokenBearer {
     }
 
     fn identify(&self, identity: &CallerIdentity) {
-        match self {
-            Self::Principal(principal, _) => identity.identify(principal),
-            Self::Role(token, _) => identity.identify_by_token(*token),
-        }
+        identity.identify_by_token(match self {
+            Self::Principal(principal, _) => Holder::Principal(principal.clone()),
+            Self::Role(token, _) => Holder::Token(*token),
+        });
     }
 }
 

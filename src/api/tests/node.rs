@@ -8,7 +8,7 @@ use aegis_api::*;
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_drafting::{CallFailure, DraftCluster, Drafting};
 use aegis_ledger::*;
-use aegis_testkit::Tables;
+use aegis_testkit::{CountedTables, Tables};
 use bytes::Bytes;
 use futures::StreamExt as _;
 use futures::future::BoxFuture;
@@ -59,6 +59,8 @@ pub struct TestNode {
     pub views: AtomicU64,
     /// The number of linearizable views that were read.
     pub linearizable: AtomicU64,
+    /// The rows that views and log entries have read, and the searches for rows.
+    pub rows_read: Arc<AtomicU64>,
     /// Each submission needs a permit, so that tests can delay them.
     pub gate: Semaphore,
     signatures: Signatures,
@@ -146,6 +148,7 @@ impl TestNode {
             last_bytes: AtomicU64::new(0),
             views: AtomicU64::new(0),
             linearizable: AtomicU64::new(0),
+            rows_read: Arc::default(),
             gate: Semaphore::new(Semaphore::MAX_PERMITS),
             events: watch::Sender::new(0),
         })
@@ -159,7 +162,7 @@ impl TestNode {
             LogIndex(state.index),
             LedgerTime(self.now.load(Ordering::SeqCst)),
         );
-        let tables = state.tables.clone();
+        let tables = self.counted(&state.tables);
         // Encode and decode the entry, as if it was sent to another node.
         let entry = Entry::decode(&entry.encode()).unwrap();
         let applied = state.ledger.apply(&tables, index, stamp, entry).unwrap();
@@ -170,6 +173,13 @@ impl TestNode {
         drop(state);
         self.events.send_replace(events);
         applied.answer
+    }
+
+    fn counted(&self, tables: &Tables) -> CountedTables {
+        CountedTables {
+            tables: tables.clone(),
+            reads: Arc::clone(&self.rows_read),
+        }
     }
 
     pub fn advance(&self, ms: u64) {
@@ -301,7 +311,7 @@ impl Backend for TestNode {
             }
             let state = self.state.lock().unwrap();
             Ok(LedgerView {
-                archive: Box::new(state.tables.clone()),
+                archive: Box::new(self.counted(&state.tables)),
                 index: LogIndex(state.index),
             })
         })

@@ -21,7 +21,10 @@ pub struct BoardClient {
 impl BoardClient {
     /// A node with the agents `a1` and `a2`, and a private space with three members.
     pub async fn new() -> Self {
-        let world = ApiWorld::with_agents(2).await;
+        Self::within(ApiWorld::with_agents(2).await).await
+    }
+
+    pub async fn within(world: ApiWorld) -> Self {
         world.at_least(Level::Two);
         let create = json!({"space": "board", "public": false});
         world.admin("/spaces", &create).await.done();
@@ -51,7 +54,7 @@ impl BoardClient {
         request.send().await.ok(200)
     }
 
-    async fn vote(&self, member: usize, proposal: &str) -> ServerReply {
+    pub async fn vote(&self, member: usize, proposal: &str) -> ServerReply {
         let form = self.read(&format!("/proposals/{proposal}/ballot")).await;
         let n = 11 + u32::try_from(member).unwrap();
         let claims = VoteClaims {

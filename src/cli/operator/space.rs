@@ -13,6 +13,7 @@ use aegis_ledger::acts::{
 use aegis_ledger::{AgentId, Category, Name, Quota, Role, Standing};
 use clap::{Args, Subcommand};
 
+use crate::auditor::export::{self, ExportArgs};
 use crate::connection::context::{Context, show_list};
 use crate::connection::deciders;
 use crate::connection::orders::OrderSigner;
@@ -81,6 +82,8 @@ pub(crate) enum SpaceCommand {
         #[command(flatten)]
         by: OrderSigner,
     },
+    /// Copy the members, proposals and decisions of a space into a folder that can be verified offline
+    Export(ExportArgs),
     /// Remove a space that never had a member or a proposal
     Remove {
         /// The space's name
@@ -194,6 +197,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
             return show(context, &answer);
         }
         SpaceCommand::Look(args) => return look::run(context, &client, args).await,
+        SpaceCommand::Export(args) => return export::run(context, &client, args).await,
         SpaceCommand::Members { name } => {
             return members(context, &client.in_space(name)).await;
         }

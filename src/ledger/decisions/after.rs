@@ -22,8 +22,7 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{
-    ClosingRecord, CommitteeChange, Effect, ElectorateRecord, GivenKeyBallots, ProposalRecord,
-    Record, SignerUse, key,
+    ClosingRecord, CommitteeChange, Effect, GivenKeyBallots, ProposalRecord, Record, SignerUse, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
@@ -617,10 +616,7 @@ impl Ledger {
         let closing = tx
             .read::<ClosingRecord>(&key::number(ordinal.0))?
             .ok_or_else(|| missing("closing"))?;
-        let electors = tx.list::<ElectorateRecord>(no)?;
-        let mut electorate = ElectorateRecord {
-            electors: electors.ok_or_else(|| missing("electorate"))?,
-        };
+        let mut electorate = tx.electorate(no)?.ok_or_else(|| missing("electorate"))?;
         let frozen = record
             .frozen
             .as_mut()
@@ -632,7 +628,7 @@ impl Ledger {
             electorate = self.only_attested(electorate);
             let quorum = read_document(tx.archive, no)?.quorum;
             frozen.set_electorate(&electorate, quorum);
-            tx.put_list::<ElectorateRecord>(no, &electorate.electors, self.core.level)?;
+            tx.put_electorate(no, &electorate.electors, self.core.level)?;
         }
         frozen.voting_digest = frozen.binding(record.digest);
         let frozen = frozen.clone();

@@ -564,7 +564,7 @@ impl Ledger {
         }
         record.frozen = Some(frozen.clone());
         tx.put(key::proposal(no), &record);
-        tx.put_list::<ElectorateRecord>(no, &electorate.electors, self.core.level)?;
+        tx.put_electorate(no, &electorate.electors, self.core.level)?;
         self.use_key(tx, no, record.round, &frozen);
         let hides_answers = self.hides_answers(tx, no)?;
         let voting = Voting::new(frozen, &electorate, record.earlier_ballots, hides_answers);

@@ -10,7 +10,7 @@
 //!    are due, at most [`CLOSINGS_PER_ENTRY_MAX`], in the order of their time and proposal number.
 //! 4. If the request's idempotency key was used before, it returns the first answer again.
 //! 5. It carries out the command, or refuses it. A command is checked completely before it changes anything.
-//! 6. It adds an audit entry.
+//! 6. It adds an audit entry, and updates the [index by space](crate::indexing).
 //!
 //! The code reads no clock and no random numbers, and reads the disk only through the [`Archive`]. An [`ArchiveError`]
 //! is a failure of this node. The ledger in memory may then be changed in part and must not be used again; the node
@@ -119,7 +119,8 @@ impl Ledger {
         self.store_votes(&mut tx);
         self.conduct.write(&mut tx);
         tx.put(Vec::new(), &self.core);
-        let (events, changes) = tx.finish();
+        let (events, mut changes) = tx.finish();
+        self.update_index(archive, &mut changes)?;
         Ok(AppliedEntry {
             answer,
             events,
@@ -374,10 +375,7 @@ impl Ledger {
     /// Returns the time of the next automatic step, at which the leader must add a tick to the log.
     #[must_use]
     pub fn next_due(&self) -> Option<LedgerTime> {
-        if self.is_unsettled() {
-            return Some(self.core.time);
-        }
-        if self.erasures.moved.is_some() {
+        if self.is_unsettled() || self.erasures.moved.is_some() || self.is_filling_index() {
             return Some(self.core.time);
         }
         let proposal = self.agenda.first_due().map(|(due, _)| due);
@@ -395,6 +393,7 @@ impl Ledger {
             || self.first_due(time).is_some()
             || self.next_deciders_at().is_some_and(|from| from < time)
             || self.erasures.moved.is_some()
+            || self.is_filling_index()
             || self.erasures.next_at().is_some_and(|due| due <= time)
             || self.next_key_step_at().is_some_and(|due| due <= time)
             || self
@@ -426,6 +425,14 @@ impl Ledger {
     #[must_use]
     pub fn open_proposals(&self) -> usize {
         self.agenda.len()
+    }
+}
+
+impl Answer {
+    /// Returns true if the command was refused, or all items of a batch.
+    #[must_use]
+    pub fn is_refused(&self) -> bool {
+        audit_code(&self.outcome) != "ok"
     }
 }
 

@@ -1,16 +1,51 @@
-//! Reading a stored electorate. It can have a million electors, so only the parts that are needed are read.
+//! Stores and reads electorates. One can have a million electors, so only the parts that are needed are read.
+//!
+//! A large electorate is [shared] between proposals. A small one, and one from before level 7, is a
+//! [list](crate::tables::lists) of its proposal.
+
+mod shared;
 
 use crate::tables::archive::ArchiveError;
 use crate::tables::lists::PART_LEN;
 use crate::tables::record::{Elector, ElectorIndex, ElectorateRecord, ProposalRecord};
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, ProposalNo};
+use crate::types::level::Level;
+use shared::{PART_LEN_MIN, SharedElectorate};
 
 fn to_usize(index: ElectorIndex) -> usize {
     usize::try_from(index).unwrap_or(usize::MAX)
 }
 
 impl Transaction<'_> {
+    /// Stores a proposal's electorate, and replaces the previous one.
+    pub(crate) fn put_electorate(
+        &mut self,
+        no: ProposalNo,
+        electors: &[Elector],
+        level: Level,
+    ) -> Result<(), ArchiveError> {
+        if level.shares_electorates() {
+            SharedElectorate::remove(self, no)?;
+            if electors.len() > PART_LEN_MIN {
+                self.delete_parts::<ElectorateRecord>(no, 0)?;
+                return SharedElectorate::store(self, no, electors);
+            }
+        }
+        self.put_list::<ElectorateRecord>(no, electors, level)
+    }
+
+    pub(crate) fn electorate(
+        &self,
+        no: ProposalNo,
+    ) -> Result<Option<ElectorateRecord>, ArchiveError> {
+        let electors = match SharedElectorate::read(self, no)? {
+            Some(shared) => Some(shared.electors(self, 0, usize::MAX)?),
+            None => self.list::<ElectorateRecord>(no)?,
+        };
+        Ok(electors.map(|electors| ElectorateRecord { electors }))
+    }
+
     /// Returns up to `count` electors, beginning with the elector at index `first`.
     pub(crate) fn electors(
         &self,
@@ -18,6 +53,9 @@ impl Transaction<'_> {
         first: ElectorIndex,
         count: usize,
     ) -> Result<Vec<Elector>, ArchiveError> {
+        if let Some(shared) = SharedElectorate::read(self, no)? {
+            return shared.electors(self, first, count);
+        }
         let len = ElectorIndex::try_from(PART_LEN).unwrap_or(ElectorIndex::MAX);
         let (mut next, mut skipped) = (first.div_euclid(len), to_usize(first.rem_euclid(len)));
         let mut found = Vec::new();
@@ -48,6 +86,9 @@ impl Transaction<'_> {
         proposal: &ProposalRecord,
         agent: &AgentId,
     ) -> Result<Result<ElectorIndex, ElectorIndex>, ArchiveError> {
+        if let Some(shared) = SharedElectorate::read(self, proposal.no)? {
+            return shared.index_of(self, agent);
+        }
         let frozen = proposal.frozen.as_ref();
         let size = frozen.map_or(0, |frozen| frozen.electorate_size);
         let len = u64::try_from(PART_LEN).unwrap_or(u64::MAX);

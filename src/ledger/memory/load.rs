@@ -27,7 +27,7 @@ use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{ProposalNo, VoteId};
 use crate::types::lifecycle::Status;
-use crate::{tables::epochs, tables::tree};
+use crate::{tables::epochs, tables::space_index, tables::tree};
 
 impl Ledger {
     /// Loads the ledger from the tables. If the tables are empty, returns the ledger of a new cluster.
@@ -51,6 +51,7 @@ impl Ledger {
             key_stock: KeyStock::read(archive)?,
             signers: Signers::read(archive)?,
             chores: chores_left(archive)?,
+            is_index_complete: space_index::is_complete(archive)?,
             agents: Agents::read(archive, core.level)?,
             trust,
             core,
@@ -105,10 +106,8 @@ impl Ledger {
     ) -> Result<Voting, ArchiveError> {
         let (no, earlier) = (record.no, record.earlier_ballots);
         let view = Transaction::reading(archive);
-        let electors = view.list::<ElectorateRecord>(no)?;
-        let electorate = ElectorateRecord {
-            electors: electors.ok_or_else(|| missing("electorate", no))?,
-        };
+        let electorate = view.electorate(no)?;
+        let electorate = electorate.ok_or_else(|| missing("electorate", no))?;
         let hides_answers = self.hides_answers(&view, no)?;
         let mut voting = self.fresh_voting(&electorate, frozen, earlier, hides_answers);
         let from = key::vote(VoteId {

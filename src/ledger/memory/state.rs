@@ -55,6 +55,7 @@ pub struct Ledger {
     pub(crate) signers: Signers,
     /// The numbers of the chores that are still to be done.
     pub(crate) chores: Range<u64>,
+    pub(crate) is_index_complete: bool,
     pub(crate) tree: Frontier,
     pub(crate) signatures: Signatures,
 }

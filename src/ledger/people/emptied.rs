@@ -13,6 +13,7 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{ArchiveError, ScanOrder};
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::Record as _;
+use crate::tables::space_index;
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
 use crate::types::ids::{Name, SpaceId};
@@ -66,6 +67,10 @@ impl Operation for RemoveSpace {
 }
 
 fn has_proposals(tx: &Transaction<'_>, space: &SpaceId) -> Result<bool, ArchiveError> {
+    if space_index::is_complete(tx.archive)? {
+        let first = space_index::first_keys(tx.archive, Some(space), Table::Proposals, 1)?;
+        return Ok(!first.is_empty());
+    }
     let (mut found, mut fault) = (false, Ok(()));
     let mut visit = |_: &[u8], value: &[u8]| {
         match ProposalSpace::decode(value) {

@@ -108,11 +108,21 @@ impl Ledger {
                 let from = self.agents.from(space.first_agent());
                 Box::new(from.take_while(move |agent| agent.id.space().as_ref() == Some(&space)))
             }
-            None => Box::new(
-                self.agents
-                    .iter()
-                    .filter(|agent| self.spaces.space_of(&agent.id).is_none()),
-            ),
+            None => {
+                let mut rest: Box<dyn Iterator<Item = &AgentSummary>> =
+                    Box::new(self.agents.iter());
+                Box::new(std::iter::from_fn(move || {
+                    loop {
+                        let agent = rest.next()?;
+                        match self.spaces.space_of(&agent.id) {
+                            Some(other) => {
+                                rest = Box::new(self.agents.from(other.id.after_agents()))
+                            }
+                            None => return Some(agent),
+                        }
+                    }
+                }))
+            }
         }
     }
 

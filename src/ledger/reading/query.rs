@@ -15,6 +15,7 @@ mod counted;
 mod deciders;
 mod departures;
 mod elector;
+mod first_ballot;
 mod governance;
 mod history;
 mod inclusion;
@@ -78,6 +79,7 @@ pub use crate::decisions::demands::demands;
 pub use crate::decisions::tiers::{earlier_amount, tiers};
 pub use crate::entry::post_quantum::{key_lists, post_quantum_keys};
 pub use crate::look::records::{logo, look, space_of_host};
+pub use crate::memory::state::spaces::{space_of, space_of_agent};
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
 pub use crate::signers::decided::signer;
@@ -100,6 +102,7 @@ pub use counted::{BallotTree, CountedBallot, counted_ballot};
 pub use deciders::{deciders, deciders_are_missing, new_keys_of_deciders};
 pub use departures::{counted_departures, departure, departures, ignored_delegations};
 pub use elector::{ElectorWithDelegate, elector, electorate, electors, electors_after, open_votes};
+pub use first_ballot::is_first_ballot;
 pub use governance::{
     KeyedPage, appeal, author_signature, delegations, delegations_to_former_members, detected,
     effectiveness, policies, settings,
@@ -108,7 +111,7 @@ pub use history::{HISTORY_BALLOTS_MAX, health, history};
 pub use inclusion::{BallotVerifier, Inclusion, inclusion};
 pub use invitations::{invitations, invitations_of};
 pub use live::LiveResults;
-pub use log::{AuditVerdict, EventsPage, audit, event_number, events, verify_audit};
+pub use log::{AuditVerdict, EventsPage, audit, event_number, events, events_for, verify_audit};
 pub use panel::panel;
 pub use reasons::each_reason;
 pub use recount::{
@@ -126,7 +129,7 @@ pub use signing::{
     founded_committees, foundings_keep_seats, signing_tasks, unproven_committees,
     verified_signing_shares,
 };
-pub use spaces::{SpaceNames, is_withheld, space, space_of, space_of_agent, spaces, undecided};
+pub use spaces::{SpaceNames, is_withheld, space, spaces, undecided};
 pub use succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};
 pub use timing::{
     TimedClosing, VotingPeriod, first_time_after, is_open_by_clock, signable_from, timed_closing,

@@ -9,16 +9,16 @@ use std::borrow::Cow;
 use std::ops::ControlFlow;
 
 use crate::decisions::hidden::HiddenAnswerFilter;
-use crate::decisions::overrides::OverrideRecord;
-use crate::look::records::{HostSpace, LogoRecord};
-use crate::memory::state::delegations::DelegationRecord;
-use crate::memory::state::erasures::{ErasureRecord, ErasureSubject};
+use crate::indexing::owner::{RowOwner, owner};
 use crate::memory::state::spaces::SpaceRecord;
-use crate::reading::query;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Visitor};
-use crate::tables::record::{ClosingRecord, Record, key};
+use crate::tables::record::key;
+use crate::tables::space_index::{self, INDEXED, IndexedRange};
 use crate::tables::table::Table;
-use crate::types::ids::{AgentId, Ordinal, ProposalNo, SpaceId};
+use crate::types::ids::{AgentId, SpaceId};
+
+/// With more public spaces than this, a list of all spaces is faster without the index.
+const PUBLIC_SPACES_MAX: usize = 64;
 
 /// The access rights of a reader.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -64,25 +64,39 @@ impl ReadAccess {
         let is_requested = self.only.as_ref().is_none_or(|only| only.as_ref() == id);
         (self.all || may_read) && is_requested
     }
+
+    /// Returns the spaces in which the index has all rows that the reader sees, or `None` if the index is of no use.
+    pub(super) fn indexed_spaces(
+        &self,
+        archive: &dyn Archive,
+    ) -> Result<Option<Vec<Option<SpaceId>>>, ArchiveError> {
+        if self.sees_all() || !space_index::is_complete(archive)? {
+            return Ok(None);
+        }
+        if let Some(only) = &self.only {
+            return Ok(Some(vec![only.clone()]));
+        }
+        let limit = PUBLIC_SPACES_MAX.saturating_add(1);
+        let public = space_index::first_keys(archive, None, Table::Spaces, limit)?;
+        if public.len() > PUBLIC_SPACES_MAX {
+            return Ok(None);
+        }
+        let public = public
+            .iter()
+            .filter_map(|id| str::from_utf8(id).ok()?.parse().ok());
+        let spaces = public.chain(self.own.clone()).map(Some);
+        Ok(Some(
+            spaces
+                .chain((!self.is_default_closed).then_some(None))
+                .collect(),
+        ))
+    }
 }
 
 /// The tables as one reader sees them.
 pub struct Visible {
     archive: Box<dyn Archive>,
     read_access: ReadAccess,
-}
-
-/// What a row belongs to. This decides which readers see the row.
-#[derive(PartialEq, Eq)]
-enum RowOwner {
-    /// The row is public.
-    Everybody,
-    Proposal(ProposalNo),
-    Closing(Ordinal),
-    Agent(AgentId),
-    Space(SpaceId),
-    /// The space `default`.
-    Default,
 }
 
 impl Visible {
@@ -100,146 +114,11 @@ impl Visible {
     }
 
     fn shows(&self, owner: &RowOwner) -> Result<bool, ArchiveError> {
-        let archive = &*self.archive;
-        let proposal = |no| query::space_of(archive, no);
-        let space = match owner {
-            RowOwner::Everybody => return Ok(true),
-            RowOwner::Proposal(no) => proposal(*no)?,
-            RowOwner::Closing(ordinal) => {
-                match ClosingRecord::read(archive, &key::number(ordinal.0))? {
-                    Some(closing) => proposal(closing.proposal)?,
-                    None => None,
-                }
-            }
-            RowOwner::Agent(id) => query::space_of_agent(archive, id)?,
-            RowOwner::Space(id) => SpaceRecord::read(archive, &key::space(id))?,
-            RowOwner::Default => None,
-        };
+        if *owner == RowOwner::Everybody {
+            return Ok(true);
+        }
+        let space = owner.space(&*self.archive)?;
         Ok(self.read_access.sees(space.as_ref()))
-    }
-}
-
-/// The owner of the row with this key.
-fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveError> {
-    let number = || {
-        let first = key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
-        first.ok_or_else(|| invalid_key(table, key))
-    };
-    let text = |bytes: &[u8]| str::from_utf8(bytes).map(str::to_owned).ok();
-    let agent = |bytes: &[u8]| {
-        let id = text(bytes).and_then(|id| id.parse().ok());
-        id.map(RowOwner::Agent)
-            .ok_or_else(|| invalid_key(table, key))
-    };
-    Ok(match table {
-        Table::Proposals
-        | Table::Open
-        | Table::Documents
-        | Table::Electorates
-        | Table::Tallies
-        | Table::Ballots
-        | Table::Rounds
-        | Table::Evidence
-        | Table::Judgements
-        | Table::Appeals
-        | Table::Effectiveness
-        | Table::Answers
-        | Table::Undo
-        | Table::ProposalSettings
-        | Table::ClusterProposals
-        | Table::Schedules
-        | Table::Texts
-        | Table::KeyCertificates
-        | Table::EncryptedSums
-        | Table::Signings
-        | Table::Signatures
-        | Table::Departures
-        | Table::IgnoredDelegations
-        | Table::AuthorSignatures
-        | Table::RevokedRequests
-        | Table::ProposalSpaces => RowOwner::Proposal(ProposalNo(number()?)),
-        Table::Closings
-        | Table::Certificates
-        | Table::Uncertified
-        | Table::Omissions
-        | Table::Results
-        | Table::PartialDecryptions
-        | Table::Rulings => RowOwner::Closing(Ordinal(number()?)),
-        Table::Agents | Table::AgentSummaries | Table::Invitations => agent(key)?,
-        Table::VotesByVoter => {
-            let id = key::voter_of(key).ok_or_else(|| invalid_key(table, key))?;
-            agent(id)?
-        }
-        Table::Delegations => RowOwner::Agent(DelegationRecord::decode(value)?.from),
-        Table::Overrides => RowOwner::Agent(OverrideRecord::decode(value)?.agent),
-        Table::Erasures => match ErasureRecord::decode(value)?.subject {
-            ErasureSubject::Agent(id, _) => RowOwner::Agent(id),
-            ErasureSubject::Proposal(no) => RowOwner::Proposal(no),
-        },
-        Table::ApprovalRules
-        | Table::RuledSpaces
-        | Table::Demands
-        | Table::Retention
-        | Table::Signers
-        | Table::Tiers
-        | Table::TierWindows => match key::space_of_rule(key) {
-            Some("") => RowOwner::Default,
-            space => {
-                let id = space.and_then(|id| id.parse().ok());
-                RowOwner::Space(id.ok_or_else(|| invalid_key(table, key))?)
-            }
-        },
-        Table::Logos => LogoRecord::decode(value)?
-            .space
-            .map_or(RowOwner::Everybody, RowOwner::Space),
-        Table::HostNames => RowOwner::Space(HostSpace::decode(value)?.0),
-        Table::Looks if key.is_empty() => RowOwner::Everybody,
-        Table::Spaces | Table::Looks => {
-            let id = text(key).and_then(|id| id.parse().ok());
-            RowOwner::Space(id.ok_or_else(|| invalid_key(table, key))?)
-        }
-        // Counters, tables that all spaces share, tables that no API response is made from, and rows that can be found
-        // only with a key from a row that the reader may see.
-        Table::Core
-        | Table::Audit
-        | Table::Tokens
-        | Table::Requests
-        | Table::RequestExpiry
-        | Table::Events
-        | Table::Justifications
-        | Table::Committees
-        | Table::Foundings
-        | Table::PostQuantumKeys
-        | Table::KeyLists
-        | Table::Tree
-        | Table::RetiredKeys
-        | Table::GuestKeys
-        | Table::OrderSeqs
-        | Table::Policies
-        | Table::Categories
-        | Table::Parameters
-        | Table::Modules
-        | Table::Conduct
-        | Table::EntrySpaces
-        | Table::Deciders
-        | Table::MovedReasons
-        | Table::CleanedNodes
-        | Table::JointKeys
-        | Table::KeyQueue
-        | Table::SignersState
-        | Table::SignerSlots
-        | Table::InvalidShares
-        | Table::Chores => RowOwner::Everybody,
-    })
-}
-
-fn invalid_key(table: Table, key: &[u8]) -> ArchiveError {
-    ArchiveError {
-        reason: format!(
-            "the table {} has an invalid key of {} bytes",
-            table.name(),
-            key.len()
-        ),
     }
 }
 
@@ -282,6 +161,11 @@ impl Archive for Visible {
         // The last owner and whether it is shown: rows of one owner usually follow each other.
         let mut last = (RowOwner::Everybody, true);
         let mut answer_filter = self.answer_filter();
+        // All rows of events are shown, since their numbers must have no gaps.
+        let indexed_spaces = match INDEXED.contains(&table) && table != Table::Events {
+            true => self.read_access.indexed_spaces(&*self.archive)?,
+            false => None,
+        };
         while to.as_ref().is_none_or(|to| from < *to) {
             let (mut fault, mut hidden_space) = (None, None);
             let mut visit_row = |key: &[u8], value: &[u8]| {
@@ -319,7 +203,14 @@ impl Archive for Visible {
                 }
             };
             let end = to.as_deref();
-            self.archive.scan(table, &from, end, order, &mut visible)?;
+            match &indexed_spaces {
+                Some(spaces) => IndexedRange::new(table, &from, end, order).scan(
+                    &*self.archive,
+                    spaces,
+                    &mut visible,
+                )?,
+                None => self.archive.scan(table, &from, end, order, &mut visible)?,
+            }
             if let Some(error) = fault {
                 return Err(error);
             }

@@ -7,6 +7,7 @@ pub(crate) mod epochs;
 pub(crate) mod genesis;
 pub(crate) mod lists;
 pub(crate) mod record;
+pub(crate) mod space_index;
 pub(crate) mod statement;
 pub(crate) mod table;
 pub(crate) mod terms;

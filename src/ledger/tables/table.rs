@@ -66,7 +66,7 @@ tables! {
     Open = 3, "open_proposals", One, texts: None, answers: None, person: None;
     /// The exact bytes of documents, by proposal number.
     Documents = 4, "documents", One, texts: Erased, answers: None, person: Exported("proposal");
-    /// Electorates by proposal number and, from level 2 on, by part.
+    /// Electorates that are not shared, by proposal number and, from level 2 on, by part.
     Electorates = 5, "electorates", One, texts: None, answers: None, person: Omitted("a rule of the group");
     /// Intermediate results of open proposals, by proposal number.
     Tallies = 6, "tallies", One, texts: None, answers: OfProposal, person: Omitted("repeats other tables");
@@ -228,6 +228,17 @@ tables! {
     RevokedRequests = 79, "revoked_requests", Seven, texts: None, answers: None, person: None;
     /// The first invalid share of a threshold signature that a seat has signed, by the thumbprint of its key.
     InvalidShares = 80, "invalid_shares", Seven, texts: None, answers: None, person: None;
+    /// The keys of the rows that belong to each space, by space, table and key; values are empty.
+    SpaceIndex = 81, "index_by_space", Seven,
+        texts: None, answers: Shown("only leads to other rows"), person: Omitted("repeats other tables");
+    /// How far [`Self::SpaceIndex`] has the rows from earlier levels: one record.
+    IndexProgress = 82, "progress_of_index", Seven, texts: None, answers: None, person: Omitted("repeats other tables");
+    /// The digests of the parts of large electorates, by proposal number.
+    SharedElectorates = 83, "shared_electorates", Seven, texts: None, answers: None, person: None;
+    /// The parts of large electorates, by space and digest.
+    ElectorateParts = 84, "parts_of_electorates", Seven, texts: None, answers: None, person: Omitted("a rule of the group");
+    /// How often each of these parts is used, by space and digest.
+    PartUses = 85, "uses_of_parts", Seven, texts: None, answers: None, person: None;
 }
 
 impl Table {

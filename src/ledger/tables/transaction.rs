@@ -157,7 +157,8 @@ fn last_change<'a>(changes: &'a [Change], table: Table, key: &[u8]) -> Option<&'
     changes.rfind(|change| change.table == table && change.key == key)
 }
 
-struct ChangedArchive<'a>(&'a dyn Archive, &'a [Change]);
+/// An archive whose single rows include these changes. Its scans do not.
+pub(crate) struct ChangedArchive<'a>(pub(crate) &'a dyn Archive, pub(crate) &'a [Change]);
 
 impl Archive for ChangedArchive<'_> {
     fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {

@@ -11,7 +11,10 @@ const CROWD: u32 = 2_500;
 
 /// Creates a cluster at the newest level with `count` agents.
 fn crowd(count: u32) -> World {
-    let mut world = World::new().at_least(Level::Six);
+    crowd_in(World::new().at_least(Level::Six), count)
+}
+
+fn crowd_in(mut world: World, count: u32) -> World {
     let all: Vec<u32> = (1..=count).collect();
     for some in all.chunks(BATCH_MAX) {
         let registrations = some.iter().map(|n| unattested(*n)).collect();
@@ -47,8 +50,52 @@ fn all_agree(world: &mut World, no: ProposalNo, voters: std::ops::RangeInclusive
 }
 
 #[test]
+fn another_vote_of_the_same_members_adds_almost_nothing() {
+    let added_bytes = |world: &mut World| {
+        let before = world.tables.clone();
+        world.propose();
+        let rows = world.tables.written_since(&before).into_iter();
+        let new_rows = rows.filter(|(table, key, _)| before.get(*table, key).unwrap().is_none());
+        new_rows
+            .map(|(_, key, value)| key.len() + value.len())
+            .sum::<usize>()
+    };
+    let mut world = World::at(Level::Six);
+    let all = Vec::from_iter(1..=10_000_u32);
+    let member = |n: &u32| Registration {
+        id: Some(
+            aegis_crypto::Digest::of(n.to_be_bytes()).to_string()[..32]
+                .parse()
+                .unwrap(),
+        ),
+        ..unattested(*n)
+    };
+    for some in all.chunks(BATCH_MAX) {
+        world.register(some.iter().map(member).collect());
+    }
+    let released = added_bytes(&mut world);
+    world = world.at_least(Level::Seven);
+    while world.ledger.is_due(LedgerTime(world.now)) {
+        world.tick_at(world.now);
+    }
+    let (first, again) = (added_bytes(&mut world), added_bytes(&mut world));
+    world.register(vec![member(&10_001)]);
+    let after_a_new_member = added_bytes(&mut world);
+    let sizes = format!("{released} {first} {again} {after_a_new_member}");
+    assert!(
+        again * 50 <= released && after_a_new_member * 10 <= released,
+        "{sizes}"
+    );
+    world.restart();
+}
+
+#[test]
 fn pages_of_an_electorate_equal_the_whole_list() {
-    let mut world = crowd(CROWD);
+    check_pages(crowd_in(World::at(Level::Six), CROWD), 3);
+    check_pages(crowd_in(World::at(Level::Seven), CROWD), 0);
+}
+
+fn check_pages(mut world: World, rows_of_list: usize) {
     let delegate = |from: u32, to: u32| {
         let (scope, to) = (DelegationScope::All, id(to));
         (
@@ -67,7 +114,7 @@ fn pages_of_an_electorate_equal_the_whole_list() {
         .unwrap()
         .electors;
     assert_eq!(whole.len(), CROWD as usize);
-    assert_eq!(world.tables.rows(Table::Electorates), 3);
+    assert_eq!(world.tables.rows(Table::Electorates), rows_of_list);
     for (first, count) in [
         (0, 1),
         (999, 2),

@@ -77,6 +77,7 @@ mod series_zones;
 mod signers;
 mod signing_faults;
 mod signing_seats;
+mod space_index;
 mod spaces;
 mod standing;
 mod statements;

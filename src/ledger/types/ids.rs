@@ -203,6 +203,11 @@ impl SpaceId {
     pub(crate) fn first_agent(&self) -> AgentId {
         AgentId(format!("{}.", self.0).into())
     }
+
+    /// Returns the smallest text after the ids of all agents of this space. Used as the start of a range.
+    pub(crate) fn after_agents(&self) -> AgentId {
+        AgentId(format!("{}/", self.0).into())
+    }
 }
 
 impl fmt::Display for SpaceId {

@@ -137,6 +137,9 @@
 //! | a transaction behind a signed change of a Safe's owners | can name the old owners | cannot name them |
 //! | a change of a Safe's threshold | can let other owners pay alone | cannot let them |
 //! | a module of a Safe | cannot be removed | can be removed |
+//! | a list of one space | reads the rows of all spaces | uses an index |
+//! | a large electorate | is stored for each proposal | shares its parts with those of other proposals |
+//! | ballots and audit entries in the files and in snapshots | are compressed with LZ4 | are compressed with zstd |
 
 use std::fmt;
 
@@ -658,6 +661,22 @@ impl Level {
     /// Returns true if the signing key can be replaced in an emergency, and if a planned change can keep it listed.
     #[must_use]
     pub fn tells_key_changes_apart(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if the ledger keeps an index by space.
+    pub(crate) fn indexes_spaces(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if large electorates share their parts.
+    pub(crate) fn shares_electorates(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if all nodes can read files that are compressed with zstd.
+    #[must_use]
+    pub fn allows_zstd(self) -> bool {
         self >= Self::Seven
     }
 

@@ -1,10 +1,11 @@
 //! The HTTP and WebSocket servers for clients.
 
 use std::net::SocketAddr;
+use std::num::NonZeroU32;
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_api::{ApiSettings, Backend, Edge, EventLimits};
+use aegis_api::{ApiSettings, Backend, Edge, EventLimits, RateLimits};
 use aegis_config::{Config, PageOrigin};
 use aegis_http::{HttpLimits, Security};
 use anyhow::{Context, Result};
@@ -98,6 +99,11 @@ fn settings(config: &Config, security: Security, traces: bool) -> ApiSettings {
             .collect(),
         // One caller may use at most seven eighths of Raft's queue, which leaves room for others.
         writes_max: count(config.raft.proposals_max - config.raft.proposals_max.div_ceil(8)).max(1),
+        rates: RateLimits {
+            reads_per_minute: api.reads_per_minute.and_then(NonZeroU32::new),
+            writes_per_minute: api.writes_per_minute.and_then(NonZeroU32::new),
+            refusals_per_minute: api.refusals_per_minute.and_then(NonZeroU32::new),
+        },
         reads_need_token: !api.open_reads,
         http: HttpLimits {
             connections_max: count(api.connections_max),

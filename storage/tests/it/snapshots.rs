@@ -78,6 +78,44 @@ fn the_snapshot_format_is_stable() {
     );
 }
 
+/// Returns the format and the size of a snapshot with many ballots, and their size in the store and after an installation.
+fn sizes_beside(table: Table) -> (u8, [u64; 3]) {
+    let ballot_bytes = |store: &Store| {
+        let mut families = store.family_bytes().unwrap().into_iter();
+        families.find(|(name, _)| *name == "ballots").unwrap().1
+    };
+    let folder = DataFolder::new();
+    let store = folder.open();
+    append(&store, records(0..12));
+    // LZ4 cannot shrink hexadecimal digits, and zstd halves them.
+    let ballot = |key: [u8; 4]| put(Table::Ballots, &key, Digest::of(key).to_string().as_bytes());
+    let ballots = (0..4_000_u32).map(|number| ballot(number.to_be_bytes()));
+    let changes = Vec::from_iter(ballots.chain([put(table, b"", b"")]));
+    store.commit_state(&changes, &applied(9)).unwrap();
+    store.clean(0).unwrap();
+    let (path, bytes, info) = saved(&folder, &store);
+    let other = DataFolder::new();
+    let installed = other.open();
+    installed.install(&path).unwrap();
+    assert_eq!(dump(&installed.view()), dump(&store.view()));
+    (
+        bytes[9],
+        [info.bytes, ballot_bytes(&store), ballot_bytes(&installed)],
+    )
+}
+
+#[test]
+fn ballots_get_zstd_only_beside_rows_that_released_versions_cannot_read() {
+    let (released, large) = sizes_beside(Table::KeyLists);
+    let (newer, small) = sizes_beside(Table::IndexProgress);
+    assert_eq!((released, newer), (1, 2));
+    let is_smaller = |(small, large): (&u64, u64)| 0 < *small && 4 * small < 3 * large;
+    assert!(
+        small.iter().zip(large).all(is_smaller),
+        "{small:?} {large:?}"
+    );
+}
+
 #[test]
 fn the_same_state_gives_the_same_bytes_on_every_node() {
     let (folder, store) = folder_with_state();
@@ -262,11 +300,40 @@ fn snapshots_with_valid_checksums_but_wrong_contents_are_refused() {
     let good = raw_record(0, b"a", b"1");
     let after = |raw: &[u8]| Forger::new(1, 48).chunk(raw);
     let len = |raw: &[u8]| raw.len() as u64;
+    let zstd = |raw: &[u8]| zstd::bulk::compress(raw, 1).unwrap();
     let unknown = u8::try_from(Table::ALL.len()).unwrap();
     let cases: Vec<(&str, Vec<u8>)> = vec![
         (
             "a newer format",
-            Forger::new(2, 48).footer(0, 0, &[]).finish(),
+            Forger::new(3, 48).footer(0, 0, &[]).finish(),
+        ),
+        (
+            "zstd in the first format",
+            Forger::new(1, 48)
+                .frame(3, good.len(), &zstd(&good))
+                .finish(),
+        ),
+        (
+            "no zstd frame",
+            Forger::new(2, 48).frame(3, 100, &[0xff; 20]).finish(),
+        ),
+        (
+            "a zstd frame longer than it says",
+            Forger::new(2, 48)
+                .frame(3, good.len() - 1, &zstd(&good))
+                .finish(),
+        ),
+        (
+            "a zstd frame shorter than it says",
+            Forger::new(2, 48)
+                .frame(3, good.len() + 1, &zstd(&good))
+                .finish(),
+        ),
+        (
+            "two zstd frames",
+            Forger::new(2, 48)
+                .frame(3, good.len(), &[zstd(&good), zstd(&[])].concat())
+                .finish(),
         ),
         (
             "a header too short",
@@ -278,7 +345,7 @@ fn snapshots_with_valid_checksums_but_wrong_contents_are_refused() {
         ),
         (
             "an unknown part",
-            Forger::new(1, 48).frame(3, 1, b"x").finish(),
+            Forger::new(2, 48).frame(4, 1, b"x").finish(),
         ),
         (
             "an empty chunk",

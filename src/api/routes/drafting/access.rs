@@ -1,14 +1,12 @@
 //! The caller of a request, and the objects that it may see.
 
-use std::sync::Arc;
-use std::time::Instant;
-
 use aegis_answers::drafts::PASS_SCHEME;
 use aegis_drafting::{Drafting, ObjectKey, Objects};
 use aegis_drafts::{Crdt, DraftId, DraftRefusal, DraftState, Version};
 use aegis_ledger::{AgentId, Archive, DEFAULT_SPACE, Name, SpaceId};
 use http::Method;
 use http::header::{AUTHORIZATION, ORIGIN};
+use std::sync::Arc;
 
 use crate::page_reader::PageReader;
 use crate::problem::Problem;
@@ -73,8 +71,9 @@ pub(super) async fn caller(call: &Call) -> Result<DraftCaller, Problem> {
 /// Returns the caller of a write, and counts the write towards the caller's limit.
 pub(super) async fn writing_caller(call: &Call) -> Result<DraftCaller, Problem> {
     let caller = caller(call).await?;
-    let rates = &call.service().draft_write_rates;
-    rates.admit(&caller.actor.agent, Instant::now())?;
+    call.service()
+        .rates
+        .admit_draft_write(&caller.actor.agent)?;
     Ok(caller)
 }
 

@@ -6,6 +6,7 @@
 
 mod certificate;
 mod checks;
+mod export;
 mod fork;
 mod recount;
 #[cfg(test)]
@@ -34,7 +35,7 @@ pub(crate) use fork::ForkJson;
 pub(crate) struct VerifyArgs {
     /// The certificate or decision file that `aegis proposals certificate` has written
     #[arg(
-        required_unless_present_any = ["bundle", "fork"],
+        required_unless_present_any = ["bundle", "fork", "export"],
         conflicts_with = "bundle",
         requires = "genesis"
     )]
@@ -42,9 +43,16 @@ pub(crate) struct VerifyArgs {
     /// The bundle that `aegis proposals bundle` has written. Its ballots are verified and counted again
     #[arg(long, value_name = "FILE")]
     bundle: Option<PathBuf>,
-    /// The proof of a fork, from a mirror or from `aegis checkpoint --compare`. Names the seats that signed two histories
+    /// The proof of a fork, from a mirror or from `aegis checkpoint --compare`
+    ///
+    /// The command names the seats that signed two histories
     #[arg(long, value_name = "FILE", requires = "genesis", conflicts_with_all = ["file", "bundle", "rule", "cluster_id"])]
     fork: Option<PathBuf>,
+    /// The folder that `aegis space export` has written
+    ///
+    /// All its decisions are counted again
+    #[arg(long, value_name = "FOLDER", requires = "genesis", conflicts_with_all = ["file", "bundle", "fork", "committee_certificates"])]
+    export: Option<PathBuf>,
     #[command(flatten)]
     roots: TrustRoots,
     /// With --bundle, instead of --genesis: the cluster's id, from someone you trust
@@ -119,7 +127,8 @@ pub(crate) struct TrustRoots {
     /// The certificates of the decisions that changed the committee, if there were any
     #[arg(long, value_name = "FILE", num_args = 1.., requires = "genesis")]
     committee_certificates: Vec<PathBuf>,
-    /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
+    /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust
+    ///
     /// Repeat the option for each file. Without it, certificates of the new committee are refused
     #[arg(long, value_name = "FILE")]
     accept_founding: Vec<PathBuf>,
@@ -182,6 +191,9 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
     let printed = PrintedChecks::new(&mut context.console, json);
     if let (Some(proof), Some(genesis)) = (&args.fork, &pinned) {
         return fork::verify(printed, files(proof), genesis, &args.roots);
+    }
+    if let (Some(dir), Some(genesis)) = (&args.export, &pinned) {
+        return export::verify(printed, dir, genesis.clone(), &args.roots.accept_founding);
     }
     match (&args.file, &args.bundle, pinned) {
         (_, Some(bundle), pinned) => {

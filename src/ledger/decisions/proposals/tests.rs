@@ -118,6 +118,7 @@ impl ProposalWorld {
                 conduct: Conduct::default(),
                 key_stock: Default::default(),
                 signers: Default::default(),
+                is_index_complete: false,
                 chores: 0..0,
                 tree: Frontier::default(),
                 signatures: Signatures::default(),

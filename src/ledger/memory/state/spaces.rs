@@ -67,6 +67,28 @@ impl Record for EntrySpace {
     const NAME: &'static str = "space of an audit entry";
 }
 
+/// Returns the space of a proposal, or `None` for `default`.
+pub fn space_of(
+    archive: &dyn Archive,
+    no: ProposalNo,
+) -> Result<Option<SpaceRecord>, ArchiveError> {
+    match ProposalSpace::read(archive, &key::proposal(no))? {
+        Some(ProposalSpace(space)) => SpaceRecord::read(archive, &key::space(&space)),
+        None => Ok(None),
+    }
+}
+
+/// Returns the space of an agent, or `None` for `default`.
+pub fn space_of_agent(
+    archive: &dyn Archive,
+    id: &AgentId,
+) -> Result<Option<SpaceRecord>, ArchiveError> {
+    match id.space() {
+        Some(space) => SpaceRecord::read(archive, &key::space(&space)),
+        None => Ok(None),
+    }
+}
+
 /// All spaces except `default`, which always exists and has no record.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Spaces(BTreeMap<SpaceId, SpaceRecord>);

@@ -6,8 +6,8 @@ use super::rows::Rows;
 use super::{KeyedPage, newest_committee, space_of_agent};
 use crate::decisions::approval_rules::check_enough;
 use crate::decisions::overrides::OverrideRecord;
+use crate::indexing::owner::RowOwner;
 use crate::memory::state::approval_rules::ApprovalRuleRecord;
-use crate::memory::state::erasures::ErasureSubject;
 use crate::memory::state::spaces::SpaceRecord;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
@@ -138,21 +138,5 @@ pub fn space_of_event(
     archive: &dyn Archive,
     event: &EventKind,
 ) -> Result<Option<SpaceRecord>, ArchiveError> {
-    match (event, event.proposal()) {
-        (
-            EventKind::ApprovalOverridden { agent, .. }
-            | EventKind::KeyAdded { agent, .. }
-            | EventKind::KeyRequested { agent, .. },
-            _,
-        ) => space_of_agent(archive, agent),
-        (EventKind::ErasureOrdered { erasure, .. } | EventKind::TextsErased { erasure, .. }, _) => {
-            match super::erasure(archive, *erasure)?.map(|order| order.subject) {
-                Some(ErasureSubject::Agent(id, _)) => space_of_agent(archive, &id),
-                Some(ErasureSubject::Proposal(no)) => super::space_of(archive, no),
-                None => Ok(None),
-            }
-        }
-        (_, Some(proposal)) => super::space_of(archive, proposal),
-        (_, None) => Ok(None),
-    }
+    RowOwner::of_event(archive, event)?.space(archive)
 }

@@ -7,6 +7,7 @@ use super::{ROWS_SCANNED_MAX, agent, core, space_of_agent};
 use crate::memory::state::deciders::DecidersRecord;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{AgentSummary, Record, key};
+use crate::tables::space_index;
 use crate::tables::table::Table;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 
@@ -53,6 +54,20 @@ pub fn deciders_are_missing(
         // Without other spaces, every agent that joins decides.
         (None, None) => return Ok(false),
         (None, Some(AgentNo(0))) => {}
+        (None, Some(_)) if space_index::is_complete(archive)? => {
+            let residents =
+                space_index::first_keys(archive, None, Table::Agents, ROWS_SCANNED_MAX)?;
+            if residents.len() == ROWS_SCANNED_MAX {
+                return Ok(false);
+            }
+            for row_key in residents {
+                let agent = AgentSummary::read(archive, &row_key)?;
+                found = found.saturating_add(agent.is_some_and(|it| can_decide(&it)).into());
+                if record.check_number(found).is_ok() {
+                    break;
+                }
+            }
+        }
         (None, Some(_)) => {
             let all = Rows::under(Table::AgentSummaries, &[], None).page(
                 archive,

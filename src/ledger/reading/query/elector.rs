@@ -24,8 +24,7 @@ pub fn electorate(
     archive: &dyn Archive,
     no: ProposalNo,
 ) -> Result<Option<ElectorateRecord>, ArchiveError> {
-    let electors = Transaction::reading(archive).list::<ElectorateRecord>(no)?;
-    Ok(electors.map(|electors| ElectorateRecord { electors }))
+    Transaction::reading(archive).electorate(no)
 }
 
 /// Returns up to `limit` electors of a proposal, sorted by id, from the index `first` on.
@@ -99,7 +98,7 @@ fn delegate_of(
     Ok(None)
 }
 
-fn has_voted(
+pub(super) fn has_voted(
     archive: &dyn Archive,
     proposal: &ProposalRecord,
     voter: &AgentId,

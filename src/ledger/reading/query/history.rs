@@ -2,9 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{agents, ballots, closing, closings, core, electorate, round, rounds};
+use super::{agents, ballots, closing, closings, conduct, core, electorate, round, rounds};
 use crate::analysis::{ClusterTotals, ElectorVote, Ending, Health, History, RollCall, Side};
-use crate::memory::state::conduct::Conduct;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{
     BallotRecord, ClosingRecord, FrozenTerms, ProposalRecord, Record, RoundRecord, key,
@@ -149,7 +148,6 @@ fn rounds_to(archive: &dyn Archive, no: ProposalNo, last: u32) -> Result<u32, Ar
 /// Returns key figures about the cluster's voters.
 pub fn health(archive: &dyn Archive) -> Result<Health, ArchiveError> {
     let core = core(archive)?;
-    let conduct = Conduct::read(archive)?;
     let totals = ClusterTotals {
         agents: core.agents.into(),
         // The number of the last proposal is not their count, since a restore skips numbers.
@@ -161,8 +159,9 @@ pub fn health(archive: &dyn Archive) -> Result<Health, ArchiveError> {
     loop {
         let page = agents(archive, after.as_ref(), ITEMS_PER_READ)?;
         let voters = page.items.iter().filter(|agent| agent.weight > 0);
-        let active = voters.filter(|agent| agent.standing.may_vote());
-        reputations.extend(active.map(|agent| conduct.reputation(agent.no, core.time)));
+        for agent in voters.filter(|agent| agent.standing.may_vote()) {
+            reputations.push(conduct(archive, agent.no)?.reputation(core.time));
+        }
         match page.next {
             Some(next) => after = Some(next),
             None => return Ok(Health::new(totals, &reputations)),

@@ -6,8 +6,10 @@ use aegis_crypto::Digest;
 
 use super::rows::{Page, Rows};
 use super::{ROWS_SCANNED_MAX, core};
+use crate::reading::visible::ReadAccess;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::record::{EventRecord, Record, key};
+use crate::tables::space_index::IndexedRange;
 use crate::tables::table::Table;
 use crate::types::audit::{AuditEntry, ChainError, ChainVerifier};
 use crate::types::event::{Event, EventPosition};
@@ -90,6 +92,10 @@ pub fn event_number(
     archive: &dyn Archive,
     position: EventPosition,
 ) -> Result<Result<u64, EventPosition>, ArchiveError> {
+    let first = events_from(archive, 0, 1)?.pop();
+    if first.is_some_and(|first| first.position >= position) {
+        return Ok(Ok(0));
+    }
     let end = core(archive)?.events;
     let kept_from = first_event(archive, end, |_| true)?;
     let number = first_event(archive, end, |event| event.position >= position)?;
@@ -144,6 +150,46 @@ pub fn events(archive: &dyn Archive, from: u64, limit: usize) -> Result<EventsPa
         events,
         next: from.saturating_add(count),
     })
+}
+
+/// Like [`events`], but skips most events of spaces that a reader does not see. The caller must leave out the rest. The
+/// page can be empty, and can have a few hundred events more than `limit`.
+pub fn events_for(
+    archive: &dyn Archive,
+    reader: &ReadAccess,
+    from: u64,
+    limit: usize,
+) -> Result<EventsPage, ArchiveError> {
+    let is_stored = !events_from(archive, from, 1)?.is_empty();
+    let Some(spaces) = reader.indexed_spaces(archive)?.filter(|_| is_stored) else {
+        return events(archive, from, limit);
+    };
+    let (mut events, mut next, mut fault) = (Vec::new(), core(archive)?.events, Ok(()));
+    let mut read = |row_key: &[u8], value: &[u8]| {
+        let end = super::last_number(row_key, "event")?.saturating_add(1);
+        let row = EventRecord::decode(value)?.into_events();
+        let wanted = usize::try_from(end.saturating_sub(from)).unwrap_or(usize::MAX);
+        let earlier = row.len().saturating_sub(wanted);
+        events.extend(row.into_iter().skip(earlier));
+        if events.len() >= limit {
+            next = end;
+        }
+        Ok(events.len() < limit)
+    };
+    let rows = IndexedRange::new(
+        Table::Events,
+        &key::number(from),
+        None,
+        ScanOrder::Ascending,
+    );
+    rows.scan(archive, &spaces, &mut |row_key, value| {
+        match read(row_key, value) {
+            Ok(true) => return ControlFlow::Continue(()),
+            ended => fault = ended.map(drop),
+        }
+        ControlFlow::Break(())
+    })?;
+    fault.map(|()| EventsPage::Page { events, next })
 }
 
 /// Returns up to `limit` events from number `from` on, or none if that event is not stored.

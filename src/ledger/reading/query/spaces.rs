@@ -1,4 +1,4 @@
-//! Spaces, and the spaces of proposals and agents.
+//! Lists spaces, and finds them by name.
 
 use std::collections::BTreeMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -10,7 +10,7 @@ use crate::memory::state::spaces::{EntrySpace, ProposalSpace, SpaceRecord};
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{ProposalRecord, Record, key};
 use crate::tables::table::Table;
-use crate::types::ids::{AgentId, Name, ProposalNo, SpaceId};
+use crate::types::ids::{Name, SpaceId};
 
 /// Lists all spaces except `default`, sorted by id. The list begins after `after`.
 pub fn spaces(
@@ -23,28 +23,6 @@ pub fn spaces(
         let space = SpaceRecord::decode(value)?;
         Ok((space.id.clone(), Some(space)))
     })
-}
-
-/// Returns the space of a proposal, or `None` for `default`.
-pub fn space_of(
-    archive: &dyn Archive,
-    no: ProposalNo,
-) -> Result<Option<SpaceRecord>, ArchiveError> {
-    match ProposalSpace::read(archive, &key::proposal(no))? {
-        Some(ProposalSpace(space)) => SpaceRecord::read(archive, &key::space(&space)),
-        None => Ok(None),
-    }
-}
-
-/// Returns the space of an agent, or `None` for `default`.
-pub fn space_of_agent(
-    archive: &dyn Archive,
-    id: &AgentId,
-) -> Result<Option<SpaceRecord>, ArchiveError> {
-    match id.space() {
-        Some(space) => SpaceRecord::read(archive, &key::space(&space)),
-        None => Ok(None),
-    }
 }
 
 /// Returns true if an audit entry concerns a space that `archive` does not show.

@@ -117,6 +117,14 @@ fn the_samples_and_stories_write_every_table() {
 }
 
 #[test]
+fn the_index_by_space_follows_every_operation() {
+    let indexed = STATES
+        .iter()
+        .filter(|state| state.rows(Table::IndexProgress) > 0);
+    indexed.for_each(crate::space_index::check_index);
+}
+
+#[test]
 fn texts_are_only_where_declared() {
     let mut with_texts: BTreeSet<_> = STATES.iter().flat_map(|state| marked(state)).collect();
     with_texts.retain(|table| table.texts() == Texts::None);

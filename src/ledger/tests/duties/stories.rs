@@ -29,6 +29,7 @@ pub fn stories() -> Vec<Story> {
         ("guests", guests()),
         ("a full subtree of the audit log", full_subtree()),
         ("delegations that do not count", uncounted_delegations()),
+        ("a large electorate", large_electorate()),
         ("a logo", logo()),
         ("a token", token()),
         ("a body", body()),
@@ -104,6 +105,13 @@ fn approve(world: &mut World, no: ProposalNo) {
         }
     }
     world.certify_waiting();
+}
+
+fn large_electorate() -> World {
+    let mut world = cluster(Level::LATEST, 0);
+    world.register((AUTHOR + 10..AUTHOR + 140).map(unattested).collect());
+    propose(&mut world, &json!({}));
+    world
 }
 
 /// Waits until the time for appeals and the delays of decisions have passed.

@@ -59,7 +59,7 @@ pub(crate) async fn watch(sources: Sources) {
 /// of the kernel, and nothing else needs them.
 pub(crate) fn render(metrics: &Exporter) -> String {
     HostReading::read().show();
-    metrics.render()
+    metrics.render() + &aegis_probes::process::render()
 }
 
 /// Shows whether there is a leader. The local Raft status is not enough: it names the last leader until another one is
@@ -141,6 +141,11 @@ impl SampledValues {
         // Without this call, histograms keep every recorded value in memory until the metrics are scraped.
         metrics.run_upkeep();
         limits::sample(store, &sources.raft, &sources.drafting)?;
+        for (family, bytes) in store.family_bytes()? {
+            catalogue::FAMILY_BYTES
+                .with([("family", family)])
+                .set(value(bytes));
+        }
         let (held, now) = (node.held_seats(), LedgerTime(SystemClock.now_ms()));
         Ok(Self {
             working: founding::sample(store, genesis, &held, worked, now)?,

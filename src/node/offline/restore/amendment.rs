@@ -128,7 +128,9 @@ impl Amendment<'_> {
             restores: self.restores,
             ..RestoreResult::default()
         };
-        Ok((pending.into_changes(), result))
+        let mut changes = pending.into_changes();
+        changes.extend(ledger.index_changes(archive, &changes)?);
+        Ok((changes, result))
     }
 
     /// Returns what has ended after the snapshot, according to the newer data and the orders to erase texts.

@@ -69,6 +69,9 @@ pub(super) const fn treatment(table: Table) -> Treatment {
         Table::Open
         | Table::Documents
         | Table::Electorates
+        | Table::SharedElectorates
+        | Table::ElectorateParts
+        | Table::PartUses
         | Table::Tallies
         | Table::Ballots
         | Table::VotesByVoter
@@ -114,6 +117,8 @@ pub(super) const fn treatment(table: Table) -> Treatment {
         | Table::Events
         | Table::Requests
         | Table::RequestExpiry
+        | Table::SpaceIndex
+        | Table::IndexProgress
         | Table::MovedReasons
         | Table::CleanedNodes => Treatment::History,
     }

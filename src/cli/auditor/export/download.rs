@@ -1,0 +1,323 @@
+//! Downloads the files of an export. Each file appears only when it is complete, and a proof only after it was verified.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{BufWriter, Write as _};
+
+use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::results::{self, Decision};
+use aegis_answers::{Page, Target, agents, comments, governance, votes};
+use aegis_client::committee_keys::committee_changes;
+use aegis_client::download::Download;
+use aegis_client::{Client, ClientError};
+use aegis_crypto::Digest;
+use aegis_files::secret::FILE_MODE;
+use aegis_ledger::{ERASED, ProposalNo, Statement, Status};
+use aegis_verify::{Epochs, verify_checkpoint};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::value::RawValue;
+
+use super::folder::{
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, ExportFolder, GENESIS, Manifest,
+    PROPOSALS, of_closing, of_proposal,
+};
+use super::proofs::{ExportTrust, certified, check_listed, invalid};
+use crate::terminal::console::Console;
+use crate::terminal::failure::{Exit, Failure};
+
+/// The number of proposals or votes in a page. They can have long texts.
+const PAGE: usize = 100;
+
+#[derive(Default, Serialize)]
+pub(super) struct ExportCounts {
+    pub(super) members: u64,
+    pub(super) proposals: u64,
+    pub(super) decisions: u64,
+    /// The bundles and certificates that this run has downloaded.
+    pub(super) new_proofs: u64,
+    /// The decisions without a bundle or a certificate.
+    pub(super) unproven: u64,
+    /// The proposals whose texts the folder has, although the cluster has erased them.
+    pub(super) erased_since: u64,
+}
+
+pub(super) struct Exporter<'e> {
+    client: &'e Client,
+    folder: ExportFolder<'e>,
+    trust: &'e ExportTrust,
+    /// The files of the last finished export. Their proofs were verified then.
+    earlier: &'e Manifest,
+    /// `None` if the cluster has no committee.
+    epochs: Option<Epochs>,
+    /// The rounds of which the folder has a bundle.
+    bundled: BTreeSet<(ProposalNo, u32)>,
+    /// The digests of the documents whose proofs this run has verified.
+    certified: BTreeMap<ProposalNo, Digest>,
+    counts: ExportCounts,
+}
+
+impl<'e> Exporter<'e> {
+    /// Saves the genesis document and the committees.
+    pub(super) async fn new(
+        client: &'e Client,
+        folder: ExportFolder<'e>,
+        trust: &'e ExportTrust,
+        earlier: &'e Manifest,
+    ) -> Result<Self, Failure> {
+        folder.write(GENESIS, &String::from_utf8_lossy(trust.genesis.bytes()))?;
+        let mut epochs = None;
+        if client.has_committee(&trust.genesis).await? {
+            let changes = committee_changes(client).await?;
+            epochs = Some(trust.epochs(&changes)?);
+            let lines = changes
+                .into_iter()
+                .map(|it| format!("{}\n", serde_json::Value::from(it)));
+            folder.write(COMMITTEES, &lines.collect::<String>())?;
+        }
+        Ok(Self {
+            client,
+            folder,
+            trust,
+            earlier,
+            epochs,
+            bundled: BTreeSet::new(),
+            certified: BTreeMap::new(),
+            counts: ExportCounts::default(),
+        })
+    }
+
+    pub(super) async fn run(mut self, console: &mut Console) -> Result<ExportCounts, Failure> {
+        // The decisions come first, so that the later lists have their proposals and voters.
+        self.counts.decisions = self
+            .save_list(results::DECISIONS.target().largest_pages(), DECISIONS)
+            .await?;
+        self.folder.create(PROPOSALS)?;
+        let mut progress = console.progress("decisions", self.counts.decisions);
+        for (listed, done) in self.folder.lines::<Decision>(DECISIONS)?.iter().zip(1..) {
+            self.folder.create(&of_proposal(*listed.proposal_id, ""))?;
+            let is_proven = listed.certified && self.save_proof(listed).await?;
+            self.counts.unproven += u64::from(!is_proven);
+            if self.folder.has(&proof_name(listed, BUNDLE)) {
+                self.bundled.insert((*listed.proposal_id, listed.round));
+            }
+            progress.at(done)?;
+        }
+        let mut next = Some(None);
+        while let Some(cursor) = next {
+            let target = proposals::LIST
+                .target()
+                .with("limit", PAGE)
+                .with_some("cursor", cursor);
+            let page = self.client.read(&target).await?;
+            let texts = page.raw_items()?;
+            let (proposals, cursor) = page.value.into_parts();
+            for (proposal, text) in proposals.iter().zip(&texts) {
+                self.save_proposal(proposal, text).await?;
+            }
+            next = cursor.map(Some);
+        }
+        self.counts.members = self
+            .save_list(agents::LIST.target().largest_pages(), "members.jsonl")
+            .await?;
+        self.save_list(
+            governance::DELEGATIONS.target().largest_pages(),
+            "delegations.jsonl",
+        )
+        .await?;
+        self.save_checkpoint().await?;
+        Ok(self.counts)
+    }
+
+    /// Returns false if the node has no proof of a closing, because a later one has replaced it.
+    async fn save_proof(&mut self, listed: &Decision) -> Result<bool, Failure> {
+        let (bundle, certificate) = (proof_name(listed, BUNDLE), proof_name(listed, CERTIFICATE));
+        if self.earlier.0.contains_key(&bundle) || self.earlier.0.contains_key(&certificate) {
+            return Ok(true);
+        }
+        let path = self.folder.path(&bundle);
+        if self.folder.has(&bundle) {
+            return self.is_proof_of(listed, &self.trust.recount(&path, &path)?);
+        }
+        // A proposal that never opened has no round, and a ruling ends a round a second time.
+        for round in [Some(listed.round).filter(|round| *round > 0), None] {
+            let is_saved = match self.client.bundle(listed.proposal_id, round, true).await {
+                Ok(mut stream) => {
+                    let mut download = Download::begin(&path)?;
+                    download
+                        .receive(&mut stream, |_| Ok::<_, Failure>(()))
+                        .await?;
+                    let statement = self.trust.recount(download.path(), &path)?;
+                    let is_listed = self.is_proof_of(listed, &statement)?;
+                    if is_listed {
+                        download.keep(FILE_MODE)?;
+                    }
+                    is_listed
+                }
+                Err(error) => match error.refusal() {
+                    Some("erased") => self.save_certificate(listed, round, &certificate).await?,
+                    Some("not_certified") => false,
+                    _ => return Err(error.into()),
+                },
+            };
+            if is_saved {
+                self.counts.new_proofs += 1;
+                return Ok(true);
+            }
+        }
+        Ok(false)
+    }
+
+    /// Returns false if a statement is about another closing. Fails if it contradicts the list.
+    fn is_proof_of(&mut self, listed: &Decision, statement: &Statement) -> Result<bool, Failure> {
+        if statement.ordinal.0 != listed.ordinal {
+            return Ok(false);
+        }
+        self.certified
+            .insert(statement.proposal, statement.proposal_digest);
+        check_listed(listed, statement).map(|()| true)
+    }
+
+    async fn save_certificate(
+        &mut self,
+        listed: &Decision,
+        round: Option<u32>,
+        name: &str,
+    ) -> Result<bool, Failure> {
+        let Some(epochs) = &self.epochs else {
+            return Ok(false);
+        };
+        let envelope = self
+            .client
+            .certificate(listed.proposal_id, round)
+            .await?
+            .body;
+        let statement = certified(epochs, &envelope, &self.folder.path(name))?;
+        if !self.is_proof_of(listed, &statement)? {
+            return Ok(false);
+        }
+        self.folder
+            .write(name, &String::from_utf8_lossy(&envelope))
+            .map(|()| true)
+    }
+
+    async fn save_proposal(&mut self, proposal: &Proposal, text: &RawValue) -> Result<(), Failure> {
+        let no: ProposalNo = *proposal.proposal_id;
+        let file = |name: &str| of_proposal(no, name);
+        let (record, text) = (file("proposal.json"), format!("{text}\n"));
+        self.folder.create(&file(""))?;
+        self.counts.proposals += 1;
+        let document = file("document.json");
+        let is_erased_since =
+            !self.save_document(proposal, &document).await? && self.folder.has(&document);
+        self.counts.erased_since += u64::from(is_erased_since);
+        if is_erased_since {
+            return Ok(());
+        }
+        // A bundle has the ballots. Until a round has one, they are saved as the node lists them.
+        let (listed_votes, is_open) = (file("votes.jsonl"), proposal.status == Status::Voting);
+        if self.bundled.contains(&(no, proposal.state.round)) {
+            self.folder.remove(&listed_votes)?;
+        } else if is_open
+            || !self.folder.contains(&record, &text)
+            || !self.folder.has(&listed_votes)
+        {
+            self.save_list(votes::OF_PROPOSAL.of(no).with("limit", PAGE), &listed_votes)
+                .await?;
+        }
+        self.save_if_there(governance::APPEAL.of(no), &file("appeal.json"))
+            .await?;
+        self.save_if_there(governance::EFFECTIVENESS.of(no), &file("report.json"))
+            .await?;
+        self.save_if_there(comments::THREAD.of(no), &file("comments.json"))
+            .await?;
+        self.folder.write(&record, &text)
+    }
+
+    /// Returns false if the cluster has erased the document.
+    async fn save_document(&self, proposal: &Proposal, name: &str) -> Result<bool, Failure> {
+        let digest = self
+            .certified
+            .get(&proposal.proposal_id)
+            .unwrap_or(&proposal.digest);
+        // An author can choose this title too.
+        let may_be_erased = proposal.title == ERASED;
+        if !may_be_erased && self.folder.has(name) && Digest::of(self.folder.read(name)?) == *digest
+        {
+            return Ok(true);
+        }
+        let found = existing(self.client.document(proposal.proposal_id).await)?;
+        match found.filter(|found| Digest::of(&found.body) == *digest) {
+            Some(found) => self
+                .folder
+                .write(name, &String::from_utf8_lossy(&found.body))
+                .map(|()| true),
+            None if may_be_erased => Ok(false),
+            None => Err(invalid(
+                &self.folder.path(name),
+                "was not saved, since the node has sent another document",
+            )),
+        }
+    }
+
+    async fn save_checkpoint(&self) -> Result<(), Failure> {
+        let Some(epochs) = &self.epochs else {
+            return Ok(());
+        };
+        let Some(note) = existing(self.client.checkpoint().await)? else {
+            return Ok(());
+        };
+        let refused =
+            |fault| Failure::context("the node's checkpoint")(fault).ending(Exit::Negative);
+        verify_checkpoint(epochs, &note).map_err(refused)?;
+        self.folder
+            .write(CHECKPOINT, &String::from_utf8_lossy(&note))
+    }
+
+    async fn save_if_there<A>(&self, target: Target<A>, name: &str) -> Result<(), Failure> {
+        match existing(self.client.fetch(&target).await)? {
+            Some(answer) => self
+                .folder
+                .write(name, &String::from_utf8_lossy(&answer.body)),
+            None => Ok(()),
+        }
+    }
+
+    /// Saves the items of a list as the node sends them, one on each line. Returns their number.
+    async fn save_list<P: Page + DeserializeOwned>(
+        &self,
+        list: Target<P>,
+        name: &str,
+    ) -> Result<u64, Failure> {
+        let path = self.folder.path(name);
+        let unwritten = || Failure::context(format!("cannot write {}", path.display()));
+        let download = Download::begin_replacing(&path)?;
+        let (mut file, mut count, mut next) =
+            (BufWriter::new(download.file()?), 0, Some(list.clone()));
+        while let Some(target) = next {
+            let page = self.client.read(&target).await?;
+            for item in page.raw_items()? {
+                writeln!(file, "{item}").map_err(unwritten())?;
+                count += 1;
+            }
+            let (_, cursor) = page.value.into_parts();
+            next = cursor.map(|cursor| list.clone().with("cursor", cursor));
+        }
+        file.flush().map_err(unwritten())?;
+        download.keep(FILE_MODE)?;
+        Ok(count)
+    }
+}
+
+fn proof_name(listed: &Decision, end: &str) -> String {
+    of_closing(*listed.proposal_id, listed.ordinal, listed.index) + end
+}
+
+/// Returns `None` if the node has no such thing, or does not give it to this caller.
+fn existing<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError> {
+    match answer {
+        Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 403 | 404 | 410) => {
+            Ok(None)
+        }
+        answer => answer.map(Some),
+    }
+}

@@ -1,0 +1,244 @@
+//! The folder of an export, and the manifest with the digests of its files. docs/formats/export.md describes both.
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::io::{self, BufRead as _, BufReader};
+use std::path::{Path, PathBuf};
+
+use aegis_client::trusted;
+use aegis_crypto::Digest;
+use aegis_files::secret;
+use aegis_ledger::{Name, ProposalNo, SpaceId};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+use sha2::{Digest as _, Sha256};
+
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+
+pub(crate) const VERSION: &str = "1";
+pub(crate) const MANIFEST: &str = "SHA256SUMS";
+pub(crate) const HEAD: &str = "export.json";
+pub(crate) const GENESIS: &str = "genesis.json";
+pub(crate) const COMMITTEES: &str = "committees.jsonl";
+pub(crate) const CHECKPOINT: &str = "checkpoint";
+pub(crate) const DECISIONS: &str = "decisions.jsonl";
+pub(crate) const PROPOSALS: &str = "proposals";
+/// The ends of the names of a closing's proofs.
+pub(crate) const BUNDLE: &str = ".bundle.json";
+pub(crate) const CERTIFICATE: &str = ".certificate.json";
+
+/// The content of [`HEAD`].
+#[derive(Serialize, Deserialize)]
+pub(crate) struct ExportHead {
+    pub(crate) version: String,
+    pub(crate) cluster_id: Digest,
+    pub(crate) space: Name,
+    /// `None` for `default`.
+    pub(crate) space_id: Option<SpaceId>,
+}
+
+/// The digests of files, by their paths in the folder.
+#[derive(Default, PartialEq, Eq)]
+pub(crate) struct Manifest(pub(crate) BTreeMap<String, Digest>);
+
+impl Manifest {
+    /// The text, in the format of `sha256sum`.
+    pub(crate) fn text(&self) -> String {
+        let lines = self.0.iter();
+        lines
+            .map(|(name, digest)| format!("{digest}  {name}\n"))
+            .collect()
+    }
+
+    /// Accepts only the text that [`Self::text`] writes.
+    fn parse(text: &str) -> Option<Self> {
+        let entry = |line: &str| {
+            let (digest, name) = line.split_once("  ")?;
+            Some((name.to_owned(), digest.parse().ok()?))
+        };
+        let manifest = Self(text.lines().map(entry).collect::<Option<_>>()?);
+        (manifest.text() == text).then_some(manifest)
+    }
+
+    /// Describes the first file in which `found` differs from this manifest.
+    pub(crate) fn difference(&self, found: &Self) -> Option<String> {
+        let mut names = self.0.keys().chain(found.0.keys());
+        let name = names.find(|name| self.0.get(*name) != found.0.get(*name))?;
+        let fault = match (self.0.contains_key(name), found.0.contains_key(name)) {
+            (true, true) => "was changed",
+            (true, false) => "is missing",
+            (false, _) => "is not in the manifest",
+        };
+        Some(format!("{} {fault}", plain(name)))
+    }
+}
+
+/// Returns the path of a proposal's file in the folder.
+pub(crate) fn of_proposal(proposal: ProposalNo, file: &str) -> String {
+    format!("{PROPOSALS}/{proposal}/{file}")
+}
+
+/// Returns the path of a closing's proof, without the end of its name. After a restore, an ordinal can be used again,
+/// but not with the same log index.
+pub(crate) fn of_closing(proposal: ProposalNo, ordinal: u64, index: u64) -> String {
+    of_proposal(proposal, &format!("{ordinal}-{index}"))
+}
+
+#[derive(Clone, Copy)]
+pub(crate) struct ExportFolder<'p>(pub(crate) &'p Path);
+
+impl ExportFolder<'_> {
+    pub(crate) fn path(self, name: &str) -> PathBuf {
+        self.0.join(name)
+    }
+
+    pub(crate) fn has(self, name: &str) -> bool {
+        self.path(name).exists()
+    }
+
+    pub(crate) fn read(self, name: &str) -> Result<Vec<u8>, Failure> {
+        Ok(trusted::read(&self.path(name))?)
+    }
+
+    pub(crate) fn head(self) -> Result<ExportHead, Failure> {
+        let head: ExportHead =
+            serde_json::from_slice(&self.read(HEAD)?).map_err(self.invalid(HEAD))?;
+        if head.version != VERSION {
+            let found = plain(&head.version);
+            let what = format!(
+                "the export has version {found}, but this program knows only version {VERSION}"
+            );
+            return Err(Failure::say(Exit::Failed, what).advise("use a newer version of aegis"));
+        }
+        Ok(head)
+    }
+
+    /// Reads a file with a JSON value on each line.
+    pub(crate) fn lines<T: DeserializeOwned>(self, name: &str) -> Result<Vec<T>, Failure> {
+        let path = self.path(name);
+        let file = BufReader::new(File::open(&path).map_err(unreadable(&path))?);
+        let values = serde_json::Deserializer::from_reader(file).into_iter();
+        values.collect::<Result<_, _>>().map_err(self.invalid(name))
+    }
+
+    /// Returns `None` if no export has finished in the folder.
+    pub(crate) fn manifest(self) -> Result<Option<Manifest>, Failure> {
+        if !self.has(MANIFEST) {
+            return Ok(None);
+        }
+        let manifest = Manifest::parse(&String::from_utf8_lossy(&self.read(MANIFEST)?));
+        let changed = || {
+            Failure::say(
+                Exit::Negative,
+                format_args!("{} was changed", self.path(MANIFEST).display()),
+            )
+        };
+        manifest.ok_or_else(changed).map(Some)
+    }
+
+    /// Computes the digests of all files but the manifest. Hidden files are left out: file managers add some, and so do
+    /// unfinished downloads.
+    pub(crate) fn digests(self) -> Result<Manifest, Failure> {
+        let (mut found, mut folders) = (Manifest::default(), vec![String::new()]);
+        while let Some(folder) = folders.pop() {
+            let path = self.path(&folder);
+            for entry in fs::read_dir(&path).map_err(unreadable(&path))? {
+                let entry = entry.map_err(unreadable(&path))?;
+                let (own_name, path) = (
+                    entry.file_name().to_string_lossy().into_owned(),
+                    entry.path(),
+                );
+                let name = format!("{folder}{own_name}");
+                if own_name.starts_with('.') || name == MANIFEST {
+                    continue;
+                }
+                let kind = entry.file_type().map_err(unreadable(&path))?;
+                if kind.is_dir() {
+                    folders.push(name + "/");
+                } else if kind.is_file() && !name.contains(char::is_control) {
+                    found
+                        .0
+                        .insert(name, digest_of(&path).map_err(unreadable(&path))?);
+                } else {
+                    let what = format!(
+                        "{} does not belong in an export",
+                        plain(&path.to_string_lossy())
+                    );
+                    return Err(Failure::say(Exit::Negative, what));
+                }
+            }
+        }
+        Ok(found)
+    }
+
+    /// Creates a folder inside this one, or this one for the empty name, unless it exists.
+    pub(crate) fn create(self, name: &str) -> Result<(), Failure> {
+        match self.has(name) {
+            true => Ok(()),
+            false => secret::create_folder(&self.path(name)).map_err(Failure::failed),
+        }
+    }
+
+    pub(crate) fn contains(self, name: &str, text: &str) -> bool {
+        fs::read(self.path(name)).is_ok_and(|found| found == text.as_bytes())
+    }
+
+    pub(crate) fn remove(self, name: &str) -> Result<(), Failure> {
+        aegis_files::state::remove(&self.path(name)).map_err(Failure::failed)
+    }
+
+    /// Writes a file, unless it has this text already.
+    pub(crate) fn write(self, name: &str, text: &str) -> Result<(), Failure> {
+        match self.contains(name, text) {
+            true => Ok(()),
+            false => secret::replace(&self.path(name), text).map_err(Failure::failed),
+        }
+    }
+
+    fn invalid(self, name: &str) -> impl FnOnce(serde_json::Error) -> Failure {
+        let with_name = Failure::context(format!("{} is not valid", self.path(name).display()));
+        |error| with_name(error).ending(Exit::Negative)
+    }
+}
+
+fn unreadable(path: &Path) -> impl FnOnce(io::Error) -> Failure {
+    Failure::context(format!("cannot read {}", path.display()))
+}
+
+fn digest_of(path: &Path) -> io::Result<Digest> {
+    let (mut file, mut hash) = (
+        BufReader::with_capacity(1 << 16, File::open(path)?),
+        Sha256::new(),
+    );
+    loop {
+        let piece = file.fill_buf()?;
+        let len = piece.len();
+        if len == 0 {
+            return Ok(Digest::from_bytes(hash.finalize().into()));
+        }
+        hash.update(piece);
+        file.consume(len);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_changed_byte_of_a_manifest_is_noticed() {
+        let files =
+            ["a.json", "proposals/prop_1/b.json"].map(|name| (name.to_owned(), Digest::of(name)));
+        let manifest = Manifest(files.into());
+        let text = manifest.text();
+        assert!(Manifest::parse(&text).is_some_and(|it| it.difference(&manifest).is_none()));
+        for (at, byte) in (0..text.len()).flat_map(|at| (0..=u8::MAX).map(move |byte| (at, byte))) {
+            let mut changed = text.clone().into_bytes();
+            changed[at] = byte;
+            let parsed = Manifest::parse(&String::from_utf8_lossy(&changed));
+            let is_accepted = parsed.is_some_and(|it| it.difference(&manifest).is_none());
+            assert_eq!(is_accepted, changed == text.as_bytes(), "{at} {byte}");
+        }
+    }
+}

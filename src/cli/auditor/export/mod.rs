@@ -1,0 +1,138 @@
+//! `aegis space export`: copies a space into a folder that can be verified offline.
+
+mod download;
+pub(crate) mod folder;
+pub(crate) mod proofs;
+
+use std::path::PathBuf;
+
+use aegis_client::{Client, trusted};
+use aegis_crypto::Digest;
+use aegis_ledger::{DEFAULT_SPACE, Name};
+use clap::Args;
+use serde_json::json;
+
+use crate::connection::context::Context;
+use crate::terminal::failure::{Exit, Failure};
+use download::Exporter;
+use folder::{ExportFolder, ExportHead, HEAD, MANIFEST, Manifest, VERSION};
+use proofs::ExportTrust;
+
+#[derive(Debug, Args)]
+pub(crate) struct ExportArgs {
+    /// The space's name
+    name: Name,
+    /// The folder. If it has an earlier or unfinished export of the space, only what is new is downloaded
+    #[arg(long, value_name = "FOLDER")]
+    dir: PathBuf,
+    /// The genesis document, from someone you trust; by default that of the node
+    #[arg(long, value_name = "FILE")]
+    genesis: Option<PathBuf>,
+    /// Only if administrators have appointed a committee: the file with which they did it; can be repeated
+    #[arg(long, value_name = "FILE")]
+    accept_founding: Vec<PathBuf>,
+}
+
+pub(crate) async fn run(
+    context: &mut Context<'_>,
+    client: &Client,
+    args: &ExportArgs,
+) -> Result<(), Failure> {
+    let (client, folder) = (client.in_space(&args.name), ExportFolder(&args.dir));
+    let trust = trust(&client, args).await?;
+    let head = ExportHead {
+        version: VERSION.to_owned(),
+        cluster_id: trust.genesis.cluster_id(),
+        space: args.name.clone(),
+        space_id: trust.space.clone(),
+    };
+    let earlier = prepare(folder, &head)?;
+    let exporter = Exporter::new(&client, folder, &trust, &earlier).await?;
+    let counts = exporter.run(&mut context.console).await?;
+    let manifest = folder.digests()?.text();
+    folder.write(MANIFEST, &manifest)?;
+
+    let digest = Digest::of(&manifest);
+    if counts.unproven > 0 {
+        let unproven = counts.unproven;
+        context.console.warn(format_args!(
+            "decisions without a certificate: {unproven}. For them, the export has only the node's word"
+        ))?;
+    }
+    if counts.erased_since > 0 {
+        let erased = counts.erased_since;
+        context.console.warn(format_args!(
+            "proposals that were erased after an earlier export: {erased}. The folder still has their texts; a new one would not"
+        ))?;
+    }
+    if context.wants_json() {
+        return context
+            .console
+            .json(&json!({"dir": args.dir, "digest": digest, "counts": counts}));
+    }
+    context.console.line(format_args!(
+        "Exported the space {} to {}.\n\
+         members    {}\nproposals  {}\ndecisions  {} (new proofs: {})\ndigest     {digest}",
+        args.name,
+        args.dir.display(),
+        counts.members,
+        counts.proposals,
+        counts.decisions,
+        counts.new_proofs,
+    ))
+}
+
+async fn trust(client: &Client, args: &ExportArgs) -> Result<ExportTrust, Failure> {
+    let genesis = client.genesis().await?;
+    if let Some(path) = &args.genesis
+        && trusted::cluster_of(path)? != genesis.cluster_id()
+    {
+        let what = format!(
+            "the node belongs to another cluster than {}",
+            path.display()
+        );
+        return Err(Failure::say(Exit::Negative, what));
+    }
+    Ok(ExportTrust {
+        foundings: trusted::read_foundings(&args.accept_founding, &genesis)?,
+        genesis,
+        space: match args.name.as_str() {
+            DEFAULT_SPACE => None,
+            _ => Some(client.space_named(&args.name).await?.value.id),
+        },
+    })
+}
+
+/// Creates the folder, or checks that it has an export of the same space. Returns the files that an earlier export has
+/// finished. Until the new manifest is written, the folder has none, so an unfinished export never passes for a whole one.
+fn prepare(folder: ExportFolder<'_>, head: &ExportHead) -> Result<Manifest, Failure> {
+    let taken = |what: &str| {
+        Failure::say(Exit::Failed, format_args!("{} {what}", folder.0.display()))
+            .advise("name a new folder with --dir")
+    };
+    folder.create("")?;
+    let found = folder.digests();
+    if !folder.has(HEAD) {
+        if !found.is_ok_and(|found| found.0.is_empty()) {
+            return Err(taken("is not empty"));
+        }
+    } else if folder.head().map(|it| (it.cluster_id, it.space_id))?
+        != (head.cluster_id, head.space_id.clone())
+    {
+        return Err(taken("has the export of another space"));
+    } else if let Some(earlier) = folder.manifest()? {
+        if let Some(difference) = earlier.difference(&found?) {
+            return Err(
+                taken(&format!("differs from its manifest: {difference}")).ending(Exit::Negative)
+            );
+        }
+        folder.remove(MANIFEST)?;
+        return write_head(folder, head).map(|()| earlier);
+    }
+    write_head(folder, head).map(|()| Manifest::default())
+}
+
+fn write_head(folder: ExportFolder<'_>, head: &ExportHead) -> Result<(), Failure> {
+    let text = serde_json::to_string_pretty(head).map_err(Failure::failed)?;
+    folder.write(HEAD, &format!("{text}\n"))
+}

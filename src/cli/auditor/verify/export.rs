@@ -1,0 +1,200 @@
+//! Verifies the export of a space: its manifest, and every proof in it.
+
+use std::collections::BTreeMap;
+use std::fmt::Display;
+use std::path::{Path, PathBuf};
+
+use aegis_answers::results::Decision;
+use aegis_client::trusted;
+use aegis_crypto::Digest;
+use aegis_ledger::{Genesis, Name, Statement};
+use aegis_verify::{Check, CheckReporter as _, Epochs};
+use serde::Serialize;
+
+use super::check_checkpoint;
+use super::checks::PrintedChecks;
+use crate::auditor::export::folder::{
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, ExportFolder, MANIFEST, Manifest,
+    of_closing, of_proposal,
+};
+use crate::auditor::export::proofs::{ExportTrust, certified, check_listed, invalid};
+use crate::terminal::failure::{Exit, Failure};
+
+#[derive(Serialize)]
+struct ExportJson {
+    space: Name,
+    /// The SHA-256 of the manifest.
+    digest: Digest,
+    recounted: usize,
+    only_certified: usize,
+    unproven: usize,
+}
+
+pub(super) fn verify(
+    mut printed: PrintedChecks<'_>,
+    dir: &Path,
+    genesis: Genesis,
+    foundings: &[PathBuf],
+) -> Result<(), Failure> {
+    match check(&mut printed, ExportFolder(dir), genesis, foundings) {
+        Ok(found) => {
+            let text = format!(
+                "The export of the space {} is unchanged since its manifest was written. Its digest is\n  {}",
+                found.space, found.digest
+            );
+            printed.finish(found, text)
+        }
+        Err(failure) if failure.exit() == Exit::Negative => Err(printed.fail(failure)),
+        Err(failure) => Err(failure),
+    }
+}
+
+fn check(
+    printed: &mut PrintedChecks<'_>,
+    folder: ExportFolder<'_>,
+    genesis: Genesis,
+    foundings: &[PathBuf],
+) -> Result<ExportJson, Failure> {
+    let manifest = check_manifest(folder)?;
+    holds(
+        printed,
+        format_args!("manifest: {} files have their digests", manifest.0.len()),
+    )?;
+    let head = folder.head()?;
+    if head.cluster_id != genesis.cluster_id() {
+        let what = format!(
+            "the export belongs to cluster {}, but the genesis document to another one",
+            head.cluster_id
+        );
+        return Err(Failure::say(Exit::Failed, what));
+    }
+    let trust = ExportTrust {
+        foundings: trusted::read_foundings(foundings, &genesis)?,
+        genesis,
+        space: head.space_id,
+    };
+    let changes = folder.has(COMMITTEES).then(|| folder.lines(COMMITTEES));
+    let epochs = changes.map(|changes| trust.epochs(&changes?)).transpose()?;
+    let (mut proven, recounted) = check_proofs(folder, &manifest, &trust, epochs.as_ref())?;
+    let only_certified = proven.len() - recounted;
+    holds(
+        printed,
+        format_args!("bundles: {recounted} give their certified results, and belong to the space"),
+    )?;
+
+    let mut unproven = 0;
+    for listed in folder.lines::<Decision>(DECISIONS)? {
+        match proven.remove(&of_closing(
+            *listed.proposal_id,
+            listed.ordinal,
+            listed.index,
+        )) {
+            Some(statement) => check_listed(&listed, &statement)?,
+            None => unproven += 1,
+        }
+    }
+    holds(
+        printed,
+        "list of decisions: it agrees with the certificates",
+    )?;
+    if let Some(epochs) = epochs.filter(|_| folder.has(CHECKPOINT)) {
+        let checkpoint = check_checkpoint(&epochs, &folder.read(CHECKPOINT)?)?;
+        let (size, signers) = (checkpoint.size, checkpoint.signed_by());
+        holds(
+            printed,
+            format_args!("checkpoint: {size} entries, signed by {signers}"),
+        )?;
+    }
+    for (count, what) in [
+        (
+            only_certified,
+            "erased decisions, whose outcome is certified, but not their text or space",
+        ),
+        (
+            unproven,
+            "decisions without a certificate, which are the node's word",
+        ),
+        (
+            proven.len(),
+            "certified decisions that the node no longer lists, as after a restore",
+        ),
+    ] {
+        if count > 0 {
+            report(printed, Check::Unproven(format!("{what}: {count}")))?;
+        }
+    }
+    for fact in [
+        "completeness: nothing proves that no decision is missing",
+        "other files: the members, the states of proposals, appeals, reports and comments are the node's word",
+    ] {
+        report(printed, Check::Unproven(fact.to_owned()))?;
+    }
+    Ok(ExportJson {
+        space: head.space,
+        digest: Digest::of(manifest.text()),
+        recounted,
+        only_certified,
+        unproven,
+    })
+}
+
+fn check_manifest(folder: ExportFolder<'_>) -> Result<Manifest, Failure> {
+    let Some(manifest) = folder.manifest()? else {
+        let what = format!(
+            "{} has no {MANIFEST}, so it is no finished export",
+            folder.0.display()
+        );
+        return Err(Failure::say(Exit::Failed, what).advise("`aegis space export` continues an unfinished one, and --bundle verifies each of its bundles"));
+    };
+    match manifest.difference(&folder.digests()?) {
+        Some(difference) => Err(Failure::say(Exit::Negative, difference)),
+        None => Ok(manifest),
+    }
+}
+
+/// Returns the certified statements by the paths of their closings, and the number of those that were recounted.
+fn check_proofs(
+    folder: ExportFolder<'_>,
+    manifest: &Manifest,
+    trust: &ExportTrust,
+    epochs: Option<&Epochs>,
+) -> Result<(BTreeMap<String, Statement>, usize), Failure> {
+    let (mut proven, mut recounted) = (BTreeMap::new(), 0);
+    for name in manifest.0.keys() {
+        let path = folder.path(name);
+        let (closing, statement) = if let Some(closing) = name.strip_suffix(BUNDLE) {
+            recounted += 1;
+            (closing, trust.recount(&path, &path)?)
+        } else if let Some(closing) = name.strip_suffix(CERTIFICATE) {
+            let epochs = epochs.ok_or_else(|| invalid(&folder.path(COMMITTEES), "is missing"))?;
+            (closing, certified(epochs, &folder.read(name)?, &path)?)
+        } else {
+            continue;
+        };
+        if closing != of_closing(statement.proposal, statement.ordinal.0, statement.index.0) {
+            return Err(invalid(&path, "proves another decision than its name says"));
+        }
+        let document = of_proposal(statement.proposal, "document.json");
+        if manifest
+            .0
+            .get(&document)
+            .is_some_and(|found| *found != statement.proposal_digest)
+        {
+            return Err(invalid(
+                &folder.path(&document),
+                "is not the certified document",
+            ));
+        }
+        proven.insert(closing.to_owned(), statement);
+    }
+    Ok((proven, recounted))
+}
+
+fn holds(printed: &mut PrintedChecks<'_>, fact: impl Display) -> Result<(), Failure> {
+    report(printed, Check::Holds(fact.to_string()))
+}
+
+fn report(printed: &mut PrintedChecks<'_>, check: Check) -> Result<(), Failure> {
+    let added = printed.add(check);
+    added.map_err(|_| printed.unwritten().unwrap_or_else(Failure::output_closed))
+}

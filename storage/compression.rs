@@ -1,0 +1,24 @@
+//! Chooses between LZ4 and zstd.
+//!
+//! zstd makes ballots a third smaller than LZ4 does, but released versions cannot read it. So it is used only beside rows
+//! of a level that they do not know either. The other tables keep LZ4: they are small, or are read at random.
+
+use std::ops::ControlFlow;
+
+use aegis_ledger::{ArchiveError, Table};
+
+use crate::generation::GenerationReader;
+
+pub(crate) fn allows_zstd(tables: &GenerationReader<'_>) -> Result<bool, ArchiveError> {
+    let mut has_row = false;
+    for table in Table::ALL
+        .into_iter()
+        .filter(|table| table.level().allows_zstd())
+    {
+        tables.scan_once(table, &mut |_, _| {
+            has_row = true;
+            ControlFlow::Break(())
+        })?;
+    }
+    Ok(has_row)
+}
