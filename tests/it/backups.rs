@@ -12,15 +12,16 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Output, Stdio};
 use std::sync::atomic::{AtomicU8, Ordering};
 
-use aegis_crypto::Digest;
 use aegis_testkit::rights;
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 use reqwest::StatusCode;
 use serde_json::json;
 use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::TcpSocket;
 
 use self::proxy::Disturbance;
-use crate::cluster::{Cluster, bin, eventually};
+use crate::cluster::{Cluster, bin, eventually, metric};
 
 const BACKUP: &str = "aegis_backup_last_success_timestamp_seconds";
 
@@ -52,14 +53,14 @@ async fn a_backup_is_recorded_over_http_1_1_and_http_2() {
     }
 }
 
-/// Makes the cluster's snapshot too large for the buffers between a node and a client.
+/// Makes the cluster's compressed snapshot larger than 10 MB, and so too large for the buffers between a node and a client.
 async fn fill(cluster: &Cluster) {
-    const PROPOSALS: u32 = 320;
-    for number in 0..PROPOSALS {
-        let digests = (0..500_u32).map(|part| Digest::of(format!("{number} {part}")).to_string());
+    let mut drawn = vec![0; 24_000];
+    for number in 0..440 {
+        getrandom::fill(&mut drawn).unwrap();
         let document = json!({
             "title": format!("Proposal {number}"),
-            "description": digests.collect::<String>(),
+            "description": STANDARD.encode(&drawn),
             "type": "decision",
             "content": {},
         });
@@ -84,10 +85,16 @@ async fn an_interrupted_backup_is_not_recorded() {
     let mut begun = [0; 12];
     client.read_exact(&mut begun).await.unwrap();
     assert_eq!(&begun, b"HTTP/1.1 200");
-    let connections = "aegis_connections{listener=\"api\"}";
-    let before = cluster.metric(1, connections).await.unwrap();
+    // A pool would sometimes open one more connection, and keep it.
+    let http = reqwest::Client::builder().pool_max_idle_per_host(0);
+    let (http, root) = (http.build().unwrap(), cluster.root(1));
+    let connections = async || metric(&http, &root, "aegis_connections{listener=\"api\"}").await;
+    let before = connections().await.unwrap();
     drop(client);
-    cluster.metric_is(1, connections, before - 1.0).await;
+    eventually("the node closes the connection", async || {
+        (connections().await? < before).then_some(())
+    })
+    .await;
     assert_eq!(cluster.metric(1, BACKUP).await, Some(0.0));
 }
 

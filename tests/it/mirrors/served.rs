@@ -64,7 +64,8 @@ pub async fn check_headers(mirror: &MirrorProcess, proposal: &str) {
     assert!(refused.text().await.unwrap().contains("read-only mirror"));
 
     let metrics = text(mirror, "/metrics").await;
-    let names = metrics.lines().filter(|line| !line.starts_with('#'));
+    assert!(metrics.contains("\nprocess_resident_memory_bytes "));
+    let names = metrics.lines().filter(|line| line.starts_with("aegis_"));
     let names: BTreeSet<_> = names.filter_map(|it| it.split(['{', ' ']).next()).collect();
     assert_eq!(names, aegis_mirror::metric_names().collect());
 }
