@@ -75,7 +75,7 @@ impl ApiSettings {
     }
 }
 
-/// How often one caller may do something. Further requests get the status 429. `None` stands for no limit.
+/// The rate limits of each caller. A request beyond a limit gets the status 429. `None` means no limit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RateLimits {
     pub reads_per_minute: Option<NonZeroU32>,

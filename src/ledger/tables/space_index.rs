@@ -34,7 +34,7 @@ pub(crate) const INDEXED: [Table; 14] = [
 /// The number of keys that a scan reads from each space at a time.
 const KEYS_PER_READ: usize = 128;
 
-/// How far the index has the rows from earlier levels.
+/// The progress of indexing the rows that were written before level 7.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum IndexProgress {
     /// The index may lack the rows from this key on, and those of tables with a higher id.

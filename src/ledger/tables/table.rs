@@ -231,13 +231,13 @@ tables! {
     /// The keys of the rows that belong to each space, by space, table and key; values are empty.
     SpaceIndex = 81, "index_by_space", Seven,
         texts: None, answers: Shown("only leads to other rows"), person: Omitted("repeats other tables");
-    /// How far [`Self::SpaceIndex`] has the rows from earlier levels: one record.
+    /// The progress of adding older rows to [`Self::SpaceIndex`]: one record.
     IndexProgress = 82, "progress_of_index", Seven, texts: None, answers: None, person: Omitted("repeats other tables");
     /// The digests of the parts of large electorates, by proposal number.
     SharedElectorates = 83, "shared_electorates", Seven, texts: None, answers: None, person: None;
     /// The parts of large electorates, by space and digest.
     ElectorateParts = 84, "parts_of_electorates", Seven, texts: None, answers: None, person: Omitted("a rule of the group");
-    /// How often each of these parts is used, by space and digest.
+    /// The reference count of each part of an electorate, by space and digest.
     PartUses = 85, "uses_of_parts", Seven, texts: None, answers: None, person: None;
 }
 
