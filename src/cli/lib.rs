@@ -15,6 +15,7 @@ mod author;
 mod connection;
 mod drafts;
 mod federation;
+mod file_digest;
 mod gate;
 mod help;
 mod mcp;

@@ -1,15 +1,13 @@
 //! Builds the request of `aegis seal` for each kind of signer.
 
 use std::ffi::OsString;
-use std::fs::File;
-use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use aegis_client::DOCUMENT_DEPTH_MAX;
+use aegis_crypto::canonicalize;
 use aegis_crypto::evm::{Address, CallData, PlainCall};
 use aegis_crypto::ssh::SshKey;
-use aegis_crypto::{Digest, canonicalize};
 use aegis_explain::safe::ether;
 use aegis_ledger::{
     FileRequest, FileSettings, JwtRequest, JwtSettings, SafeAction, SignatureRequest, SignerKind,
@@ -17,7 +15,6 @@ use aegis_ledger::{
 };
 use clap::Args;
 use serde_json::value::RawValue;
-use sha2::{Digest as _, Sha256};
 
 use super::amount::parse_wei;
 use super::chain::{Chain, RpcArgs};
@@ -25,6 +22,7 @@ use super::definition::{check_options, parse_lifetime};
 use super::proposal::DecidingSigner;
 use super::safe_checks::check_call;
 use crate::connection::context::Context;
+use crate::file_digest::sha256_of;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::text_file;
 
@@ -273,17 +271,4 @@ fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
     let mut path = OsString::from(path);
     path.push(suffix);
     path.into()
-}
-
-fn sha256_of(path: &Path) -> std::io::Result<Digest> {
-    let (mut file, mut hasher) = (BufReader::new(File::open(path)?), Sha256::new());
-    loop {
-        let piece = file.fill_buf()?;
-        if piece.is_empty() {
-            return Ok(Digest::from_bytes(hasher.finalize().into()));
-        }
-        hasher.update(piece);
-        let len = piece.len();
-        file.consume(len);
-    }
 }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};
-use std::io::{self, BufRead as _, BufReader};
+use std::io::{self, BufReader};
 use std::path::{Path, PathBuf};
 
 use aegis_client::trusted;
@@ -11,8 +11,8 @@ use aegis_files::secret;
 use aegis_ledger::{Name, ProposalNo, SpaceId};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
-use sha2::{Digest as _, Sha256};
 
+use crate::file_digest::sha256_of;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 
@@ -159,7 +159,7 @@ impl ExportFolder<'_> {
                 } else if kind.is_file() && !name.contains(char::is_control) {
                     found
                         .0
-                        .insert(name, digest_of(&path).map_err(unreadable(&path))?);
+                        .insert(name, sha256_of(&path).map_err(unreadable(&path))?);
                 } else {
                     let what = format!(
                         "{} does not belong in an export",
@@ -204,22 +204,6 @@ impl ExportFolder<'_> {
 
 fn unreadable(path: &Path) -> impl FnOnce(io::Error) -> Failure {
     Failure::context(format!("cannot read {}", path.display()))
-}
-
-fn digest_of(path: &Path) -> io::Result<Digest> {
-    let (mut file, mut hash) = (
-        BufReader::with_capacity(1 << 16, File::open(path)?),
-        Sha256::new(),
-    );
-    loop {
-        let piece = file.fill_buf()?;
-        let len = piece.len();
-        if len == 0 {
-            return Ok(Digest::from_bytes(hash.finalize().into()));
-        }
-        hash.update(piece);
-        file.consume(len);
-    }
 }
 
 #[cfg(test)]
