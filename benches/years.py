@@ -7,7 +7,7 @@ Run `make release` and `make test-deps` first. Each cluster has one node. The sm
 cluster also has a private space for each 5,000 ballots, with 100 members and 50 decisions; every tenth ballot has
 a reason of 200 bytes. It is built with a clock that is 60 days behind, so its decisions are final when it is
 measured. With --keep, a later run uses the same clusters. The output is a Markdown table of medians, with their
-ratios to the empty cluster.
+ratios to the empty cluster. Without --level, it also has the costs of an erasure and of retention.
 """
 
 import argparse
@@ -18,14 +18,16 @@ import json
 import pathlib
 import re
 import secrets
+import shutil
 import statistics
 import sys
 import tempfile
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import Any
+from urllib.request import urlopen
 
-from cluster import Cluster, default_binary, state_of_things, table
+from cluster import Cluster, default_binary, state_of_things, table, wait_for
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "clients/python"))
 from aegis_ledger.signing import Key, sha256  # noqa: E402
@@ -48,8 +50,12 @@ class Space:
         self.connection = http.client.HTTPConnection(self.host, timeout=600)
 
     @classmethod
+    def of_administrator(cls, cluster: Cluster) -> "Space":
+        return cls(cluster, (cluster.data / "operator/admin.token").read_text().strip(), {})
+
+    @classmethod
     def create(cls, cluster: Cluster, name: str, members: int, age_s: int) -> "Space":
-        admin = cls(cluster, (cluster.data / "operator/admin.token").read_text().strip(), {})
+        admin = cls.of_administrator(cluster)
         admin.ask("/spaces", {"space": name, "public": False})
         keys = [Key.generate() for _ in range(members)]
         agents = [{"space": name, "name": "A member", "type": "human", "public_key": key.jwk} for key in keys]
@@ -100,13 +106,17 @@ class Space:
         self.connection.close()
 
 
-def build(folder: pathlib.Path, binary: str, port: int, ballots: int, env: dict[str, str]) -> None:
-    """Creates a cluster, and saves the credentials of the small space beside it."""
+def clock(days: int) -> dict[str, str]:
+    """The environment of a node whose clock is this many days ahead."""
     libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
     if not libraries:
         sys.exit("faketime is missing. Run `make test-deps`.")
-    clock = {"LD_PRELOAD": libraries[0], "FAKETIME": f"-{AGE_DAYS}d", "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
-    cluster = Cluster(folder, binary, port, ["--nodes", "1"], {**env, **clock})
+    return {"LD_PRELOAD": libraries[0], "FAKETIME": f"{days:+}d", "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
+
+
+def build(folder: pathlib.Path, binary: str, port: int, ballots: int, env: dict[str, str]) -> None:
+    """Creates a cluster, and saves the credentials of the small space beside it."""
+    cluster = Cluster(folder, binary, port, ["--nodes", "1"], {**env, **clock(-AGE_DAYS)})
     try:
         small = Space.create(cluster, "small", SMALL_MEMBERS, AGE_DAYS * 86_400)
         for _ in range(SMALL_DECISIONS):
@@ -150,15 +160,60 @@ def of_space(space: Space) -> dict[str, float]:
     return found
 
 
+def table_bytes(cluster: Cluster, families: str) -> float:
+    """The size of the files of some column families."""
+    with urlopen(f"{cluster.urls[0]}/metrics") as answer:
+        sizes = re.findall(rf'aegis_column_family_bytes.family="(?:{families})". (\S+)', answer.read().decode())
+    return sum(map(float, sizes))
+
+
 def stored_bytes(cluster: Cluster) -> tuple[float, float]:
     """The size of the tables' files, and that of a snapshot."""
-    admin = Space(cluster, (cluster.data / "operator/admin.token").read_text().strip(), {})
-    stream = admin.open("/cluster/snapshot/stream")
+    stream = Space.of_administrator(cluster).open("/cluster/snapshot/stream")
     snapshot = sum(map(len, iter(lambda: stream.read(1 << 20), b"")))
-    admin.connection.request("GET", "/metrics")
-    metrics = admin.connection.getresponse().read().decode()
-    sizes = re.findall(r'aegis_column_family_bytes.family="(?:ledger|ballots|events|audit)". (\S+)', metrics)
-    return sum(map(float, sizes)), snapshot
+    return table_bytes(cluster, "ledger|ballots|events|audit"), snapshot
+
+
+def of_deletions(original: pathlib.Path, binary: str, port: int) -> dict[str, float]:
+    """Erases one reason in a copy of a cluster, and then deletes all ballots."""
+    with tempfile.TemporaryDirectory(dir=original.parent) as copy:
+        folder = shutil.copytree(original, pathlib.Path(copy, "cluster"))
+
+        @contextlib.contextmanager
+        def started(days: int) -> Iterator[tuple[Cluster, Space]]:
+            cluster = Cluster(folder, binary, port, [], {**clock(days), "AEGIS__STORAGE__CLEANING_INTERVAL_S": "1"})
+            try:
+                yield cluster, Space.of_administrator(cluster)
+            finally:
+                cluster.stop()
+
+        def wait_until_clean(admin: Space) -> None:
+            newest = admin.ask("/erasures?limit=1")["erasures"][0]["erasure_id"]
+            wait_for("the cleaning", lambda: admin.ask(f"/erasures/{newest}")["nodes"][0]["clean_since"], 3_600)
+
+        with started(0) as (cluster, admin):
+            votes = admin.ask("/proposals/prop_1/votes")["votes"]
+            voter = next(vote["voter"] for vote in votes if vote["justification"])
+            admin.ask(f"/agents/{voter}/erasures", {"proposal": "prop_1"})
+            cluster.rest()
+        with started(8) as (cluster, admin):
+            wait_until_clean(admin)
+            io = pathlib.Path(f"/proc/{cluster.processes[0].pid}/io").read_text()
+            found = {"written to erase one reason, MiB": int(re.findall(r"wchar: (\d+)", io)[0]) / 2**20}
+            before = table_bytes(cluster, "ledger|ballots|events")
+            for space in admin.ask("/spaces?limit=1000")["spaces"]:
+                name = space["space"]
+                last = admin.ask(f"/decisions?limit=1&space={name}")["decisions"][0]["ordinal"]
+                admin.ask(f"/spaces/{name}/exports", {"digest": sha256(name), "last_closing": last})
+                admin.ask(f"/spaces/{name}/ballot-retention", {"days": 7})
+            cluster.rest()
+        with started(30) as (cluster, admin):
+            wait_until_clean(admin)
+            cluster.rest()
+        with started(30) as (cluster, admin):
+            cluster.rest()
+            left = table_bytes(cluster, "ledger|ballots|events")
+        return {**found, "tables without the audit log after retention, % of before": 100 * left / before}
 
 
 def main() -> None:
@@ -190,9 +245,13 @@ def main() -> None:
         rounds = [[of_space(space) for space in spaces] for _ in range(REQUESTS)]
         for column, samples in zip(columns, zip(*rounds)):
             column.update({name: statistics.median(sample[name] for sample in samples) for name in samples[0]})
+        sizes_on_disk = list(map(stored_bytes, clusters))
+        for number, (cluster, folder, column) in enumerate(zip(clusters, folders, columns)):
+            cluster.stop()
+            column.update({} if args.level else of_deletions(folder, args.binary, PORT + 10 * number))
         rows = [[name, f"{empty:,.1f}", *(f"{old[name]:,.1f} ({old[name] / empty:.2f})" for old in columns[1:])]
                 for name, empty in columns[0].items()]
-        for name, (empty, *olds) in zip(["tables", "snapshot"], zip(*map(stored_bytes, clusters))):
+        for name, (empty, *olds) in zip(["tables", "snapshot"], zip(*sizes_on_disk)):
             each = (f"{(old - empty) / size:,.0f}" for old, size in zip(olds, sizes[1:]))
             rows.append([f"{name}, bytes for each ballot", "", *each])
         table(["", "empty", *(f"{size:,} ballots" for size in sizes[1:])], rows)

@@ -1,8 +1,8 @@
 //! Removes deleted data from the files of a data folder.
 //!
 //! A deleted value stays in RocksDB's files until RocksDB happens to rewrite them, which can take years. It also stays
-//! in old snapshot files and in the write-ahead log. This module rewrites or deletes all of these files, and then checks
-//! that none is left.
+//! in old snapshot files and in the write-ahead log. This module rewrites or deletes the files that may have such a value,
+//! and then checks that none of them is left.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -13,21 +13,21 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::thread;
 use std::time::{Duration, Instant};
 
+use aegis_ledger::RowRange;
 use rocksdb::{BottommostLevelCompaction, BoundColumnFamily, CompactOptions, FlushOptions};
 
 use crate::database::{Database, Layout, fixed};
 use crate::generation::Generation;
-use crate::schema::{COMMITTEE, DEFAULT, Family, LOG, META};
+use crate::key_span::{KeySpan, spans};
+use crate::schema::{COMMITTEE, DEFAULT, FILE_BYTES, Family, LOG, META};
 use crate::space::SpaceMonitor;
 
 /// The sequence number of the oldest open RocksDB snapshot, or 0 if none is open.
 const OLDEST_VIEW: &str = "rocksdb.oldest-snapshot-sequence";
 /// RocksDB's property for the bytes that a column family has not flushed yet.
 pub(crate) const UNFLUSHED_BYTES: &str = "rocksdb.cur-size-all-mem-tables";
-/// The column families of the tables that contain texts.
-const WITH_TEXTS: [Family; 3] = [Family::Ledger, Family::Ballots, Family::Events];
-/// RocksDB rewrites at most this much before it deletes the old files. It equals 25 files of the largest size.
-const COMPACTION_BYTES_MAX: u64 = 800 << 20;
+/// RocksDB rewrites at most this much before it deletes the old files.
+const COMPACTION_BYTES_MAX: u64 = 25 * FILE_BYTES;
 
 /// The time to wait for older reads to end.
 const READ_DEADLINE: Duration = Duration::from_secs(1);
@@ -61,9 +61,9 @@ impl From<rocksdb::Error> for CleanError {
 
 /// The data from which a cleaning removes what was deleted.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum CleanedData {
-    /// The log, and the tables that contain texts.
-    Texts,
+pub(crate) enum CleanedData<'a> {
+    /// The log, and these rows of the tables.
+    Rows(&'a [RowRange]),
     /// The records of the committee seat.
     Committee,
 }
@@ -83,16 +83,36 @@ fn all_columns(generation: &Generation) -> Vec<Arc<BoundColumnFamily<'_>>> {
     others.into_iter().chain(tables).collect()
 }
 
-impl CleanedData {
-    fn columns(self, generation: &Generation) -> Vec<NamedColumn<'_>> {
+/// A column family, with the keys whose files are rewritten.
+type CleanedColumn<'db> = (NamedColumn<'db>, Vec<KeySpan>);
+
+impl CleanedData<'_> {
+    fn columns(self, generation: &Generation) -> Result<Vec<CleanedColumn<'_>>, CleanError> {
         let database = generation.database();
+        let whole = |name: &str, column| ((name.to_owned(), column), vec![KeySpan::all()]);
+        let Self::Rows(rows) = self else {
+            return Ok(vec![whole(COMMITTEE, database.committee())]);
+        };
+        let (files, mut columns) = (database.db.live_files()?, vec![whole(LOG, database.log())]);
+        for family in Family::ALL {
+            let column = named(generation, family);
+            let files = files
+                .iter()
+                .filter(|file| file.column_family_name == column.0);
+            let rows = rows.iter().filter(|rows| Family::of(rows.table) == family);
+            let spans = spans(
+                rows.map(KeySpan::of_rows),
+                files.filter_map(KeySpan::of_file),
+            );
+            columns.extend((!spans.is_empty()).then_some((column, spans)));
+        }
+        Ok(columns)
+    }
+
+    const fn kind(self) -> usize {
         match self {
-            Self::Committee => vec![(COMMITTEE.to_owned(), database.committee())],
-            Self::Texts => {
-                let tables = WITH_TEXTS.map(|family| named(generation, family));
-                let log = (LOG.to_owned(), database.log());
-                std::iter::once(log).chain(tables).collect()
-            }
+            Self::Rows(_) => 0,
+            Self::Committee => 1,
         }
     }
 }
@@ -108,13 +128,14 @@ impl Cleaner {
     /// Removes everything from the database's files that was deleted from `data` or overwritten up to now.
     pub(crate) fn clean(
         &self,
-        data: CleanedData,
+        data: CleanedData<'_>,
         generation: &Generation,
         layout: &Layout,
         space: &SpaceMonitor,
     ) -> Result<(), CleanError> {
-        let columns = data.columns(generation);
-        self.require_space(data, rewritten_bytes(generation, &columns)?, space)?;
+        let columns = data.columns(generation)?;
+        let named: Vec<_> = columns.iter().map(|(column, _)| column.clone()).collect();
+        self.require_space(data, rewritten_bytes(generation, &named)?, space)?;
         rewrite(generation, &columns, &layout.db())
     }
 
@@ -124,24 +145,24 @@ impl Cleaner {
         generation: &Generation,
         space: &SpaceMonitor,
     ) -> Result<(), CleanError> {
-        let data = CleanedData::Texts;
-        let rewritten = rewritten_bytes(generation, &data.columns(generation))?;
         let tables = Family::ALL.map(|family| named(generation, family));
+        let log = (LOG.to_owned(), generation.database().log());
+        let rewritten = rewritten_bytes(generation, &[&tables[..], &[log]].concat())?;
         let snapshot = stored_bytes(generation.database(), &tables)?;
-        self.require_space(data, snapshot.max(rewritten), space)
+        self.require_space(CleanedData::Rows(&[]), snapshot.max(rewritten), space)
     }
 
     /// Fails unless the free space stays above the floor if this much is written. RocksDB does not check that, and all
     /// nodes clean their files at the same time.
     fn require_space(
         &self,
-        data: CleanedData,
+        data: CleanedData<'_>,
         bytes: u64,
         space: &SpaceMonitor,
     ) -> Result<(), CleanError> {
         let needed = space.floor_bytes().saturating_add(bytes);
         let free = space.space()?.free_bytes;
-        let awaited = &self.awaited_bytes[data as usize];
+        let awaited = &self.awaited_bytes[data.kind()];
         if free < needed {
             awaited.store(needed, Ordering::Relaxed);
             return Err(CleanError::NoSpace { needed, free });
@@ -158,10 +179,10 @@ impl Cleaner {
     }
 }
 
-/// Replaces the write-ahead log and all files of these column families.
+/// Replaces the write-ahead log, and all files that may have these keys.
 fn rewrite(
     generation: &Generation,
-    columns: &[NamedColumn<'_>],
+    columns: &[CleanedColumn<'_>],
     dir: &Path,
 ) -> Result<(), CleanError> {
     let database = generation.database();
@@ -179,14 +200,21 @@ fn rewrite(
     let all = all_columns(generation);
     let all: Vec<_> = all.iter().collect();
     database.db.flush_cfs_opt(&all, &FlushOptions::default())?;
+    // A column family that was already being flushed holds on to the write-ahead log until that is replaced again.
+    database.db.delete_cf(&fixed(&database.db, DEFAULT), [])?;
+    database.db.flush_cfs_opt(&all, &FlushOptions::default())?;
     let mut options = CompactOptions::default();
     options.set_bottommost_level_compaction(BottommostLevelCompaction::Force);
     options.set_exclusive_manual_compaction(false);
-    let unbounded = None::<&[u8]>;
-    for (_, column) in columns {
-        database
-            .db
-            .compact_range_cf_opt(column, unbounded, unbounded, &options);
+    for ((_, column), spans) in columns {
+        for span in spans {
+            database.db.compact_range_cf_opt(
+                column,
+                Some(&span.first),
+                span.last.as_ref(),
+                &options,
+            );
+        }
     }
     // RocksDB deletes old files in the background.
     wait_until_gone(DELETION_DEADLINE, || {
@@ -238,17 +266,23 @@ fn wait_until_gone(
     Ok(())
 }
 
-/// Returns one of the old files that still exists, unless it belongs to a column family that was not rewritten.
+/// Returns one of the old files that still exists, unless it has none of the keys that were rewritten.
 fn old_file(
     database: &Database,
     dir: &Path,
     before: &BTreeSet<String>,
-    rewritten: &[NamedColumn<'_>],
+    rewritten: &[CleanedColumn<'_>],
 ) -> Result<Option<String>, CleanError> {
     let live = database.db.live_files()?;
     let kept: BTreeSet<&str> = live
         .iter()
-        .filter(|file| !is_among(rewritten, &file.column_family_name))
+        .filter(|file| {
+            let mut columns = rewritten
+                .iter()
+                .filter(|((name, _), _)| *name == file.column_family_name);
+            let keys = KeySpan::of_file(file).unwrap_or_else(KeySpan::all);
+            !columns.any(|(_, spans)| spans.iter().any(|span| span.overlaps(&keys)))
+        })
         .map(|file| file.name.trim_start_matches('/'))
         .collect();
     let after = names(dir)?;

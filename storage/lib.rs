@@ -57,6 +57,7 @@ mod fatal;
 mod files;
 mod generation;
 mod identity;
+mod key_span;
 mod lock;
 mod log;
 mod log_reader;

@@ -44,8 +44,10 @@ pub(crate) const ZSTD_LEVEL: i32 = 1;
 /// The cache has 2 to the power of this many shards, each with its own lock. With only a few shards, each is large
 /// compared with the filter of a table file.
 const CACHE_SHARD_BITS: i32 = 2;
-/// The largest size of a table file, in bytes.
-const FILE_BYTES: u64 = 32 << 20;
+/// The size of a table file, in bytes. A cleaning rewrites about ten files on each level for one erased key.
+pub(crate) const FILE_BYTES: u64 = 4 << 20;
+/// The largest size of the level to which flushed files move, in bytes. A cleaning usually rewrites all of it.
+const BASE_LEVEL_BYTES: u64 = 32 << 20;
 /// If the first level has this many files, writes wait for compaction.
 const LEVEL_ZERO_FILES_MAX: i32 = 36;
 /// Files are written to disk in steps of this many bytes. So the final sync of a file is short, and does not delay the
@@ -181,6 +183,7 @@ impl Tuning {
         column.set_compression_type(compression);
         column.set_write_buffer_size(self.memtable_bytes / 4);
         column.set_target_file_size_base(FILE_BYTES);
+        column.set_max_bytes_for_level_base(BASE_LEVEL_BYTES);
         // `Database::write` repeats refused writes itself. So RocksDB must not slow writes down before it reaches the
         // limit at which it refuses them. The value 0 turns this off.
         column.set_level_zero_slowdown_writes_trigger(LEVEL_ZERO_FILES_MAX);

@@ -6,6 +6,7 @@ use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 
+use aegis_ledger::RowRange;
 use aegis_ledger::{ArchiveError, Change};
 use bytes::Bytes;
 
@@ -343,11 +344,11 @@ impl Store {
         Ok(info)
     }
 
-    /// Removes everything from the files that was deleted from the log and the tables before this call, and all
+    /// Removes everything from the files that was deleted from the log and from `rows` before this call, and all
     /// snapshots from before the index `upto`. Blocks while the files are rewritten. After an error, try again later.
-    pub fn clean(&self, upto: u64) -> Result<(), CleanError> {
+    pub fn clean(&self, upto: u64, rows: &[RowRange]) -> Result<(), CleanError> {
         self.inner.snapshots.remove_before(upto)?;
-        self.inner.clean(CleanedData::Texts)
+        self.inner.clean(CleanedData::Rows(rows))
     }
 
     /// Notes that secret committee records were deleted, so the next [`Store::clean_committee`] has something to do.
@@ -433,7 +434,7 @@ impl Inner {
         )
     }
 
-    fn clean(&self, data: CleanedData) -> Result<(), CleanError> {
+    fn clean(&self, data: CleanedData<'_>) -> Result<(), CleanError> {
         self.cleaner
             .clean(data, &self.generation(), &self.layout, &self.space)
     }

@@ -58,7 +58,8 @@ pub(crate) fn past_votes<'r>(
     Ok(votes)
 }
 
-/// Returns `None` for a vote that ended early although not all had voted, since its later ballots never came.
+/// Returns `None` for a vote that ended early although not all had voted, since its later ballots never came, and
+/// for one whose ballots were deleted.
 fn read(
     archive: &dyn Archive,
     record: &ProposalRecord,
@@ -67,7 +68,8 @@ fn read(
 ) -> Result<Option<PastVote>, ArchiveError> {
     let turnout = closing.tally.heads_cast();
     let have_all_voted = turnout >= frozen.electorate_size && closing.ruling.is_none();
-    if !have_all_voted && !closing.has_run_out(Some(frozen)) {
+    let is_complete = have_all_voted || closing.has_run_out(Some(frozen));
+    if !is_complete || query::deleted_ballots(archive, record.no)?.is_some() {
         return Ok(None);
     }
     let ballots = ballots(archive, record, closing.ballots)?;

@@ -26,9 +26,15 @@ pub(super) async fn look_up(client: &Client, id: &str) -> Result<Value, AgentErr
     }
     let (proposal, document) = client.checked_proposal(id).await?;
     let first_votes = votes::OF_PROPOSAL.of(id).with("limit", VOTES);
-    let page = client.read(&first_votes).await?;
-    let shown = views::whole_proposal(&proposal, &page.votes, page.next_cursor.is_some());
-    let shown = shown.map_err(ClientError::context("the proposal"))?.into();
+    let (votes, next) = match proposal.state.ballots_deleted {
+        Some(_) => (Vec::new(), None),
+        None => client.read(&first_votes).await?.value.into_parts(),
+    };
+    let shown = views::whole_proposal(&proposal, &votes, next.is_some());
+    let mut shown: Value = shown.map_err(ClientError::context("the proposal"))?.into();
+    if proposal.state.ballots_deleted.is_some() {
+        shown["ballots_deleted"] = true.into();
+    }
     let described = DescribedDocument::of_text(
         client,
         *proposal.proposal_id,

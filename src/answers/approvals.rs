@@ -10,6 +10,7 @@ use serde_json::value::RawValue;
 use serde_json::{Map, Value};
 use utoipa::ToSchema;
 
+use crate::erasures::BallotDeletion;
 use crate::numbers::exact_json;
 use crate::page;
 use crate::path::{ApiPath, Target};
@@ -114,6 +115,9 @@ pub struct ApprovalDetails {
     /// The receipt: the exact text of the certificate. Absent until the committee has certified the outcome.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate: Option<String>,
+    /// Present if a rule of retention has deleted the ballots. The lists of agents are empty then.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ballots_deleted: Option<BallotDeletion>,
 }
 
 impl ApprovalDetails {
@@ -191,6 +195,7 @@ impl From<ApprovalView> for ApprovalDetails {
             use_until: view.use_until.map(Time),
             digest: Some(view.record.digest),
             certificate: view.certificate,
+            ballots_deleted: view.deleted_ballots.as_ref().map(BallotDeletion::from),
         }
     }
 }

@@ -67,6 +67,12 @@ impl AuditLogEntry {
             ..entry.into()
         }
     }
+
+    /// Returns true if the entry's hash cannot be computed, since the caller may not read its content.
+    #[must_use]
+    pub fn is_withheld(&self) -> bool {
+        self.kind == WITHHELD
+    }
 }
 
 impl From<AuditEntry> for AuditLogEntry {

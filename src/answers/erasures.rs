@@ -1,9 +1,10 @@
-//! Erasures of texts, and retention rules.
+//! Orders to erase texts or to delete ballots or a space, and retention rules.
 
+use aegis_crypto::Digest;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Category, ErasureGround, ErasureNo, ErasureRecord,
-    ErasureState, ErasureSubject, LedgerTime, Name, Principal, ProposalNo, RetentionRecord,
-    SpaceId, Status, query,
+    AgentId, Archive, ArchiveError, BallotRetentionRecord, Category, DeletedBallots, ErasureGround,
+    ErasureNo, ErasureRecord, ErasureState, ErasureSubject, LedgerTime, Name, OldBallots, Ordinal,
+    Principal, ProposalNo, RetentionRecord, SpaceId, Status, query,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -16,6 +17,9 @@ pub const LIST: ApiPath<ErasureList> = ApiPath::new("/erasures");
 pub const READ: ApiPath<ErasureReceipt> = ApiPath::new("/erasures/{id}");
 pub const RULES: ApiPath<RetentionRuleList> = ApiPath::new("/retention-rules");
 
+/// The header with the number of decisions whose ballots were deleted. Answers about many ballots have it.
+pub const LEFT_OUT_HEADER: &str = "aegis-decisions-without-ballots";
+
 /// An order that was just given.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ErasureOrdered {
@@ -27,18 +31,25 @@ pub struct ErasureOrdered {
     pub due_at: Time,
 }
 
-/// An order to erase texts.
+/// An order to erase texts. With `ballots` or `space_id`, it deletes these instead.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct Erasure {
     /// The order's id.
     #[schema(value_type = String, example = "erasure_12")]
     pub erasure_id: Text<ErasureNo>,
-    /// The agent whose texts are erased, or null for all texts of a proposal.
+    /// The agent whose texts are erased, or null for all texts of a proposal and for a deletion.
     #[schema(value_type = Option<String>)]
     pub agent_id: Option<AgentId>,
-    /// The only proposal whose texts are erased, or null for all proposals.
+    /// The only proposal whose texts are erased, or null for all proposals and for a deletion.
     #[schema(value_type = Option<String>)]
     pub proposal_id: Option<Text<ProposalNo>>,
+    /// The ballots that the order deletes. Absent in other orders.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ballots: Option<OrderedBallots>,
+    /// The id of the space that the order deletes. Absent in other orders.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub space_id: Option<SpaceId>,
     /// Why the texts are erased: `request`, `unlawful`, `mistake` or `retention`.
     #[schema(value_type = String)]
     pub ground: Extensible<ErasureGround>,
@@ -60,8 +71,54 @@ pub struct Erasure {
     /// When the order was carried out or withdrawn, or null.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub ended_at: Option<Time>,
-    /// How many texts were erased.
+    /// How many texts were erased, or how many ballots were deleted.
     pub texts: u64,
+}
+
+/// The ballots of those decisions of a space whose last closing is in a range.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct OrderedBallots {
+    /// The id of the space, or null for `default`.
+    #[schema(value_type = Option<String>)]
+    pub space: Option<SpaceId>,
+    /// The ordinal of the first closing.
+    pub first_closing: u64,
+    /// The ordinal of the last closing.
+    pub last_closing: u64,
+    /// The digest of the export that has the ballots.
+    #[schema(value_type = String)]
+    pub export: Digest,
+}
+
+impl From<OrderedBallots> for OldBallots {
+    fn from(ballots: OrderedBallots) -> Self {
+        Self {
+            space: ballots.space,
+            first: Ordinal(ballots.first_closing),
+            last: Ordinal(ballots.last_closing),
+            export: ballots.export,
+        }
+    }
+}
+
+/// Says where the deleted ballots of a decision are.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct BallotDeletion {
+    /// The digest of the export that has the ballots.
+    #[schema(value_type = String)]
+    pub export: Digest,
+    /// When the cluster deleted them.
+    #[schema(value_type = String, format = DateTime)]
+    pub deleted_at: Time,
+}
+
+impl From<&DeletedBallots> for BallotDeletion {
+    fn from(deleted: &DeletedBallots) -> Self {
+        Self {
+            export: deleted.export,
+            deleted_at: Time(deleted.at),
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -76,9 +133,23 @@ pub enum ErasureStatus {
 impl Erasure {
     #[must_use]
     pub fn new(no: ErasureNo, record: &ErasureRecord) -> Self {
-        let (agent_id, proposal) = match &record.subject {
-            ErasureSubject::Agent(id, proposal) => (Some(id.clone()), *proposal),
-            ErasureSubject::Proposal(no) => (None, Some(*no)),
+        let (ballots, space_id) = match record.subject.clone() {
+            ErasureSubject::Ballots(OldBallots {
+                space,
+                first,
+                last,
+                export,
+            }) => (
+                Some(OrderedBallots {
+                    space,
+                    first_closing: first.0,
+                    last_closing: last.0,
+                    export,
+                }),
+                None,
+            ),
+            ErasureSubject::Space(id) => (None, Some(id)),
+            ErasureSubject::Agent(..) | ErasureSubject::Proposal(_) => (None, None),
         };
         let (status, ended_at) = match record.state {
             ErasureState::Waiting => (ErasureStatus::Waiting, None),
@@ -89,8 +160,10 @@ impl Erasure {
         let suspended = record.suspended.as_ref().filter(|_| record.is_open());
         Self {
             erasure_id: Text(no),
-            agent_id,
-            proposal_id: proposal.map(Text),
+            agent_id: record.subject.agent().cloned(),
+            proposal_id: record.subject.proposal().map(Text),
+            ballots,
+            space_id,
             ground: record.ground.into(),
             ordered_by: Text(record.by.clone()),
             ordered_at: Time(record.at),
@@ -140,6 +213,9 @@ pub struct ErasureReceipt {
     #[serde(default)]
     #[schema(required = true, value_type = Option<String>)]
     pub waits_for_signer: Option<Name>,
+    /// The reason why the space cannot be deleted now. Absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub obstacle: Option<String>,
     /// The proposals that the agent wrote and that are not erased, newest first. Each needs an order of its own.
     #[serde(default)]
     #[schema(required = true, value_type = Vec<String>)]
@@ -182,6 +258,7 @@ impl ErasureReceipt {
             nodes: nodes.collect(),
             waits_for: waits_for.collect(),
             waits_for_signer: remains.signer,
+            obstacle: remains.dependent.map(|fault| fault.to_string()),
             kept_proposals: remains.proposals.into_iter().map(Text).collect(),
             keeps_overrides: remains.has_overrides,
             truncated: remains.is_truncated,
@@ -236,4 +313,59 @@ impl From<RetentionRecord> for RetentionRule {
 pub struct RetentionRuleList {
     /// The rules in force.
     pub rules: Vec<RetentionRule>,
+    /// The spaces that have a rule for their ballots, or a recorded export.
+    #[serde(default)]
+    #[schema(required = true)]
+    pub ballots: Vec<BallotRetention>,
+}
+
+/// A space's retention of ballots. Ballots are deleted only if it has both `days` and an `export`.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct BallotRetention {
+    /// The id of the space, or null for `default`.
+    #[schema(value_type = Option<String>)]
+    pub space: Option<SpaceId>,
+    /// How many days after the end of voting the ballots are deleted, or null if they are kept for ever.
+    pub days: Option<u32>,
+    /// Who set the rule, or null.
+    #[schema(value_type = Option<String>)]
+    pub set_by: Option<Text<Principal>>,
+    /// When the rule was set, or null.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub set_at: Option<Time>,
+    /// The export that was recorded last, or null.
+    pub export: Option<ExportStatement>,
+    /// The number of decisions whose ballots were deleted.
+    pub decisions_without_ballots: u64,
+}
+
+/// Somebody's statement that an export has the ballots of a space.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ExportStatement {
+    #[schema(value_type = String)]
+    pub digest: Digest,
+    /// The ordinal of the newest closing in the export.
+    pub last_closing: u64,
+    #[schema(value_type = String)]
+    pub recorded_by: Text<Principal>,
+    #[schema(value_type = String, format = DateTime)]
+    pub recorded_at: Time,
+}
+
+impl From<BallotRetentionRecord> for BallotRetention {
+    fn from(record: BallotRetentionRecord) -> Self {
+        Self {
+            space: record.space,
+            days: record.rule.as_ref().map(|rule| rule.days),
+            set_at: record.rule.as_ref().map(|rule| Time(rule.at)),
+            set_by: record.rule.map(|rule| Text(rule.by)),
+            export: record.export.map(|export| ExportStatement {
+                digest: export.digest,
+                last_closing: export.last_closing.0,
+                recorded_by: Text(export.by),
+                recorded_at: Time(export.at),
+            }),
+            decisions_without_ballots: record.decisions,
+        }
+    }
 }

@@ -19,6 +19,7 @@ pub mod committee;
 pub mod drafts;
 pub mod erasures;
 pub mod events;
+pub mod export;
 pub mod governance;
 pub mod invitations;
 pub mod looks;

@@ -24,6 +24,7 @@ pub use self::review::PlannedReview;
 pub use self::secret::{BundleDecryption, KeyCertificateBody, SecretRound, SecretRoundStage};
 pub use self::series::{SeriesPlan, SeriesPosition};
 pub use self::share::{parse_share, ratio_of};
+use crate::erasures::BallotDeletion;
 use crate::path::{ApiPath, Raw, Target};
 pub use crate::results::SECRET_VOTE;
 use crate::results::{Counting, VoteCounts};
@@ -371,6 +372,9 @@ pub struct ProposalState {
     pub passing_since: Option<Time>,
     /// Whether there is a certificate for the outcome.
     pub certified: bool,
+    /// Present if a rule of retention has deleted the ballots.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub ballots_deleted: Option<BallotDeletion>,
 }
 
 impl ProposalState {
@@ -423,6 +427,7 @@ impl From<&ProposalView> for ProposalState {
             counting: Counting::of(&view.counting),
             passing_since: record.passing_since.map(Time),
             certified: record.is_certified(),
+            ballots_deleted: view.deleted_ballots.as_ref().map(BallotDeletion::from),
         }
     }
 }

@@ -2,16 +2,20 @@
 
 use std::collections::BTreeMap;
 
-use aegis_ledger::{Category, LedgerTime, Name, Quota, SpaceId, SpaceRecord};
+use aegis_ledger::{
+    Archive, ArchiveError, Category, LedgerTime, Name, Quota, SpaceId, SpaceRecord, query,
+};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
+use crate::erasures::Erasure;
 use crate::page;
 use crate::path::ApiPath;
 use crate::values::{Extensible, Time};
 
 pub const LIST: ApiPath<SpaceList> = ApiPath::new("/spaces");
 pub const OF_CALLER: ApiPath<CallerSpace> = ApiPath::new("/caller/space");
+pub const SIZE: ApiPath<SpaceSize> = ApiPath::new("/spaces/{id}/size");
 pub const READ: ApiPath<Space> = ApiPath::new("/spaces/{id}");
 
 /// A space: a group of agents that decide separately from others.
@@ -47,6 +51,17 @@ pub struct Space {
     /// apply.
     #[schema(value_type = BTreeMap<String, String>)]
     pub policies: BTreeMap<Extensible<Category>, Name>,
+    /// The order to delete the space. Absent if there is none.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub deletion: Option<Erasure>,
+}
+
+/// The room that a space takes in the tables.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct SpaceSize {
+    /// The bytes of all its rows before compression, without the audit log. Null below level 7, and until a cluster that
+    /// has risen to it has indexed its older rows.
+    pub stored_bytes: Option<u64>,
 }
 
 /// The limits of a space. A limit that is null does not apply.
@@ -77,16 +92,18 @@ impl From<SpaceQuota> for Quota {
 
 impl Space {
     /// Describes a space at the time `now`.
-    #[must_use]
-    pub fn new(
+    pub fn read(
+        archive: &dyn Archive,
         space: SpaceRecord,
-        title: Option<String>,
         open_proposals: u32,
         now: LedgerTime,
-    ) -> Self {
+    ) -> Result<Self, ArchiveError> {
+        let title = query::look(archive, Some(&space.id))?.title;
+        let deletion = query::space_deletion(archive, &space.id)?;
         let ballots_today = space.ballots_on_day_of(now);
         let policies = space.policies.into_iter();
-        Self {
+        Ok(Self {
+            deletion: deletion.map(|(no, order)| Erasure::new(no, &order)),
             space: space.name,
             title,
             id: space.id,
@@ -105,7 +122,7 @@ impl Space {
             policies: policies
                 .map(|(category, name)| (category.into(), name))
                 .collect(),
-        }
+        })
     }
 }
 

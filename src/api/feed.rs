@@ -140,8 +140,12 @@ impl Feed {
             cache.restart(from);
         }
         let page = self.read(from, ReadAccess::everything()).await?;
-        if let FeedPage::Events(events, _) = &page {
+        if let FeedPage::Events(events, next) = &page {
             cache.extend(events);
+            // The cache has only events with consecutive numbers, and deleted ones leave gaps.
+            if cache.end() != *next {
+                cache.restart(*next);
+            }
         }
         Ok(page)
     }
@@ -172,18 +176,20 @@ fn read(archive: &dyn Archive, reader: &ReadAccess, from: u64) -> Result<FeedPag
         EventsPage::Gone { oldest } => return Ok(FeedPage::Gone(oldest)),
         EventsPage::Page { events, next } => (events, next),
     };
-    let rendered = events.iter().map(|event| {
-        Ok(Rendered {
-            position: event.position,
-            text: render(archive, event)?.into(),
-            proposal: event.kind.proposal(),
-            space: query::space_of_event(archive, &event.kind)?.map(Arc::new),
-        })
-    });
-    Ok(FeedPage::Events(
-        rendered.collect::<Result<_, ArchiveError>>()?,
-        next,
-    ))
+    let mut rendered = Vec::with_capacity(events.len());
+    for event in &events {
+        let space = query::space_of_event(archive, &event.kind)?;
+        // The proposals of a deleted space go before its events.
+        if space.as_ref().is_none_or(|space| !space.is_deleted) {
+            rendered.push(Rendered {
+                position: event.position,
+                text: render(archive, event)?.into(),
+                proposal: event.kind.proposal(),
+                space: space.map(Arc::new),
+            });
+        }
+    }
+    Ok(FeedPage::Events(rendered, next))
 }
 
 #[cfg(test)]

@@ -12,6 +12,7 @@ mod bundle;
 pub(crate) mod certified;
 pub(crate) mod cluster;
 pub(crate) mod committee;
+mod deleted;
 mod describe;
 mod document;
 mod drafting;
@@ -267,6 +268,7 @@ pub(crate) fn table() -> Vec<Route> {
     let open_to_operators = [
         get(answers::spaces::LIST, handler!(spaces::list)),
         get(answers::spaces::READ, handler!(spaces::read)),
+        get(answers::spaces::SIZE, handler!(spaces::size)),
         get(answers::looks::READ, handler!(looks::read)),
         get(answers::looks::LOGO, handler!(looks::logo)),
         get(answers::erasures::LIST, handler!(erasures::list)),

@@ -3,9 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, ErasureRecord, ErasureSubject, ProposalNo, Record as _,
+    AgentId, Archive, ArchiveError, ErasureRecord, ErasureSubject, ProposalNo, ProposalSpace,
+    Record as _, SpaceId,
 };
 
+use crate::key::ObjectKey;
 use crate::summary::ObjectSummary;
 
 /// The comments, suggestions, threads and drafts that must be in no file.
@@ -14,6 +16,7 @@ pub(crate) struct ErasedComments {
     /// The time up to which an agent's texts are erased, for one proposal or for all.
     authors: BTreeMap<(AgentId, Option<ProposalNo>), u64>,
     proposals: BTreeSet<ProposalNo>,
+    spaces: BTreeSet<SpaceId>,
 }
 
 impl ErasedComments {
@@ -27,6 +30,17 @@ impl ErasedComments {
     pub(crate) fn add_all(&mut self, archive: &dyn Archive) -> Result<(), ArchiveError> {
         ErasureRecord::each(archive, &[], None, |_, order| {
             self.add(&order);
+            Ok(())
+        })?;
+        if self.spaces.is_empty() {
+            return Ok(());
+        }
+        ProposalSpace::each(archive, &[], None, |row_key, ProposalSpace(space)| {
+            let no = row_key
+                .first_chunk()
+                .map(|bytes| ProposalNo(u64::from_be_bytes(*bytes)));
+            self.proposals
+                .extend(no.filter(|_| self.spaces.contains(&space)));
             Ok(())
         })
     }
@@ -47,13 +61,25 @@ impl ErasedComments {
             ErasureSubject::Proposal(proposal) => {
                 self.proposals.insert(*proposal);
             }
+            ErasureSubject::Space(space) => {
+                self.spaces.insert(space.clone());
+            }
+            ErasureSubject::Ballots(_) => {}
         }
     }
 
     /// Returns true if the whole object must be deleted.
-    pub(crate) fn ends(&self, object: &ObjectSummary) -> bool {
+    pub(crate) fn ends(&self, key: &ObjectKey, object: &ObjectSummary) -> bool {
         let is_erased = |proposal| self.proposals.contains(&proposal);
-        object.is_live && object.proposal.is_some_and(is_erased)
+        let space = match key {
+            ObjectKey::Shared(space, _) => space.clone(),
+            ObjectKey::Draft(_) | ObjectKey::Thread(_) => {
+                object.owner.as_ref().and_then(AgentId::space)
+            }
+        };
+        object.is_live
+            && (object.proposal.is_some_and(is_erased)
+                || space.is_some_and(|it| self.spaces.contains(&it)))
     }
 
     /// Returns the authors whose texts in an object are erased, each with the time up to which they are.

@@ -386,7 +386,7 @@ impl Objects {
         let (Some(erased), Some(summary)) = (&self.erased, self.summary(key)) else {
             return Ok(());
         };
-        if erased.ends(summary) {
+        if erased.ends(key, summary) {
             self.load(key)?;
             return Ok(self.merge_own(key, &Delta::deletion())?);
         }

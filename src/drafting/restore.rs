@@ -4,9 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use aegis_drafts::{Actor, Delta, DraftChange, DraftState, Writer};
-use aegis_ledger::{
-    Archive, ArchiveError, ErasureNo, ErasureRecord, ErasureSubject, ProposalNo, query,
-};
+use aegis_ledger::{Archive, ArchiveError, ErasureNo, ErasureRecord, ProposalNo, query};
 
 use crate::backup::{BackupError, DraftsBackup};
 use crate::deletions::DeletionList;
@@ -66,9 +64,10 @@ impl<'a> DraftsRestore<'a> {
         }
         // The restored ledger drops a waiting order together with its proposal, so the order takes effect now.
         for order in latest.into_values().filter(|order| order.is_open()) {
-            if let ErasureSubject::Proposal(proposal) | ErasureSubject::Agent(_, Some(proposal)) =
-                &order.subject
-                && lost.contains(proposal)
+            if order
+                .subject
+                .proposal()
+                .is_some_and(|it| lost.contains(&it))
             {
                 erased.add_even_if_waiting(order);
             }

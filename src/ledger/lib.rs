@@ -34,6 +34,7 @@ pub mod analysis;
 mod authority;
 pub mod count;
 mod decisions;
+mod deletions;
 mod documents;
 mod entry;
 mod federation;
@@ -108,7 +109,7 @@ pub use memory::state::deciders::{DeciderList, DecidersRecord, NextDeciders, Sig
 pub use memory::state::delegations::DelegationRecord;
 pub use memory::state::erasures::{
     CleanedNodeRecord, ERASED, ErasureProgress, ErasureRecord, ErasureStage, ErasureState,
-    ErasureSubject, RetentionRecord,
+    ErasureSubject, OldBallots, RetentionRecord,
 };
 pub use memory::state::policies::{CategoryRecord, Policies, PolicyRecord};
 pub use memory::state::spaces::{EntrySpace, ProposalSpace, Quota, SpaceRecord};
@@ -124,15 +125,18 @@ pub use people::invitations::record::{
 };
 pub use people::keys::KEYS_MAX;
 pub use people::spaces::{DEFAULT_SPACE, SPACES_MAX};
+pub use reading::erased_rows::{RowRange, erased_rows};
 pub use reading::query;
 pub use reading::remains::ErasureRemains;
 pub use reading::visible::{ReadAccess, Visible};
+pub use reading::without_spaces::WithoutSpaces;
 pub use recount::{
     BallotFault, Decryption, DecryptionFault, Recount, RecountError, RecountTerms, Recounted,
     Timing,
 };
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
 pub use refusals::ballot_cause::RefusalCause;
+pub use refusals::deletion::DeletionFault;
 pub use refusals::federation::FederationFault;
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
 pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};
@@ -184,6 +188,9 @@ pub use tables::record::{
     IgnoredDelegations, InvalidShareRecord, OpenSession, SafeOwners, SignatureRecord,
     SignedOwnerChange, SignerRecord, SignerUse, SignersStateRecord, SigningProgress, SigningRecord,
     SigningSessions, SlotRecord, ThresholdSignature,
+};
+pub use tables::record::{
+    BallotRetentionRecord, BallotRule, DeletedBallots, RecordedExport, SpaceDeletion,
 };
 pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,

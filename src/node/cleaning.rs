@@ -14,7 +14,8 @@ use aegis_api::metrics as catalogue;
 use aegis_committee::KeyPrefix;
 use aegis_drafting::Drafting;
 use aegis_ledger::{
-    CleanedNodeRecord, Command, Entry, KeyQueueRecord, LedgerTime, LogIndex, Principal, Record as _,
+    CleanedNodeRecord, Command, Entry, KeyQueueRecord, LedgerTime, LogIndex, Principal,
+    Record as _, erased_rows,
 };
 use aegis_raft::{Clock, RaftNode};
 use aegis_storage::Store;
@@ -93,7 +94,7 @@ impl FileCleaner {
                 return;
             }
             last = loop {
-                match self.clean().await {
+                match self.clean(last).await {
                     Ok(report) => break Some(report),
                     Err(error) => retry_after(&error).await,
                 }
@@ -120,7 +121,7 @@ impl FileCleaner {
         Ok(record.map(|CleaningRecord::V1 { index, at }| CleanedNodeRecord { index, at }))
     }
 
-    async fn clean(&self) -> Result<CleanedNodeRecord> {
+    async fn clean(&self, last: Option<CleanedNodeRecord>) -> Result<CleanedNodeRecord> {
         let index = *self.erased.borrow();
         let first = self.store.log_bounds().first;
         if first.is_some_and(|first| first <= index.0) {
@@ -128,7 +129,11 @@ impl FileCleaner {
         }
         self.raft.purge_log(index.0, PURGE_DEADLINE).await?;
         let store = self.store.clone();
-        tokio::task::spawn_blocking(move || store.clean(index.0))
+        let clean = move || -> Result<()> {
+            let rows = erased_rows(&store.view(), last)?;
+            Ok(store.clean(index.0, &rows)?)
+        };
+        tokio::task::spawn_blocking(clean)
             .await
             .context("the cleaning panicked")??;
         self.drafting.erase().await?;

@@ -70,6 +70,10 @@ fn prepare(scene: &mut Scene, kind: &str) {
             let (policy, category) = (Box::new(policy), None);
             (administrator, act(acts::InstallPolicy { policy, category }))
         }
+        "delete_space" => {
+            let agent = scene.id(scene.place, OPERATOR);
+            (administrator, act(acts::DismissOperator { agent }))
+        }
         "leave_group" => (administrator, sample(scene, "join_group")),
         "dismiss_operator" => (administrator, sample(scene, "appoint_operator")),
         "resume_erasure" => (administrator, sample(scene, "suspend_erasure")),
@@ -86,7 +90,7 @@ pub fn status_for(kind: &str) -> Option<Status> {
         "install_policy" | "allow_secret_votes" | "allow_signers" => return None,
         "open" | "review" => Status::Draft,
         "execute" => Status::Implementation,
-        "appeal" | "verify_outcome" | "judge" => Status::Approved,
+        "appeal" | "verify_outcome" | "judge" | "record_export" => Status::Approved,
         "review_appeal" | "hear_appeal" | "decide_appeal" => Status::Appealed,
         "rule" => Status::Escalated,
         "resume" => Status::Halted,
@@ -303,6 +307,20 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             category: Category::Standard,
             days: Some(90),
         }),
+        "set_ballot_retention" => act(acts::SetBallotRetention {
+            space,
+            days: Some(90),
+        }),
+        "record_export" => {
+            let closed = scene.world.view(proposal).record.closed;
+            let last_closing = closed.map_or(0, |it| u32::try_from(it.ordinal.0).unwrap());
+            act(acts::RecordExport {
+                space,
+                digest: Digest::ZERO,
+                last_closing,
+            })
+        }
+        "delete_space" => act(acts::DeleteSpace { space }),
         "join_group" => {
             let group = "physicians".parse().unwrap();
             act(acts::JoinGroup { agent, group })

@@ -61,6 +61,7 @@ pub(crate) fn at_closing(
         signer_use: None,
     };
     ProposalView {
+        deleted_ballots: None,
         record,
         tally: counted.tally,
         policy,

@@ -1,6 +1,7 @@
 //! Reads the API's answers.
 
 use aegis_answers::{Page, Raw, Target};
+use aegis_crypto::Certificate;
 use aegis_ledger::{Act, FullResult, OPERATIONS, ProposalNo, Statement};
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -76,14 +77,14 @@ pub(crate) async fn read<A: DeserializeOwned>(
     serde_json::from_slice(&body).map_err(|error| ApiError::unreadable(target.as_str(), &error))
 }
 
-/// Like `read`, but returns `None` if there is no such object, or the reader may not see it.
+/// Like `read`, but returns `None` if there is no such object any more, or the reader may not see it.
 pub(crate) async fn read_if_visible<A: DeserializeOwned>(
     api: &dyn Api,
     target: Target<A>,
 ) -> Result<Option<A>, ApiError> {
     match read(api, target).await {
         Ok(found) => Ok(Some(found)),
-        Err(error) if error.is_hidden() => Ok(None),
+        Err(error) if error.is_hidden() || error.code == "ballots_deleted" => Ok(None),
         Err(error) => Err(error),
     }
 }
@@ -106,6 +107,13 @@ pub(crate) async fn visible_items<P: Page + DeserializeOwned>(
 ) -> Result<Vec<P::Item>, ApiError> {
     let page = read_if_visible(api, list).await?;
     Ok(page.map(|page| page.into_parts().0).unwrap_or_default())
+}
+
+/// Returns the statement of a certificate that was read from `path`, without verifying it.
+pub(crate) fn statement_in(envelope: &[u8], path: &str) -> Result<Statement, ApiError> {
+    let certificate =
+        Certificate::parse(envelope).map_err(|error| ApiError::unreadable(path, &error))?;
+    Statement::parse(certificate.statement()).map_err(|error| ApiError::unreadable(path, &error))
 }
 
 /// The method and path to which a page's script sends a signed command.

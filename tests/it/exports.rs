@@ -3,7 +3,8 @@
 use std::fs;
 use std::process::Command;
 
-use serde_json::Value;
+use aegis_crypto::{Digest, SecretKey, Typ, jws};
+use serde_json::{Value, json};
 
 use crate::clocks::WrongClock;
 use crate::cluster::eventually;
@@ -79,6 +80,40 @@ fn a_node_cannot_change_a_listed_outcome(four: &Four) {
     assert_fails(&unfinished, 1, "no finished export");
 }
 
+/// Saves the export from the pages, and returns the names of its files.
+async fn export_in_browser(four: &Four) -> String {
+    let key = SecretKey::from_pem(&fs::read_to_string(four.path("bea.pem")).unwrap()).unwrap();
+    let agent: Value = serde_json::from_str(&run(four, "-o json space show board")).unwrap();
+    let (origin, now) = (&four.endpoints()[0], jiff::Timestamp::now().as_second());
+    let claims = json!({
+        "aud": Digest::of(fs::read(four.path("c/genesis.json")).unwrap()), "iat": now, "exp": now + 600,
+        "sub": format!("{}.bea", agent["id"].as_str().unwrap()), "origin": origin,
+    });
+    let pass = json!({"pass": jws::sign(Typ::READ_PASS, &key, &claims).unwrap()});
+    let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
+    let browser = reqwest::Client::new();
+    let signed_in = browser
+        .post(format!("{origin}/sign-in"))
+        .header("origin", origin)
+        .json(&pass);
+    let signed_in = signed_in.send().await.unwrap().error_for_status().unwrap();
+    let cookie = signed_in.headers()["set-cookie"]
+        .to_str()
+        .unwrap()
+        .split(';')
+        .next()
+        .unwrap();
+    let file = browser
+        .get(format!("{origin}/export.zip"))
+        .header("cookie", cookie);
+    let file = file.send().await.unwrap().error_for_status().unwrap();
+    fs::write(four.path("export.zip"), file.bytes().await.unwrap()).unwrap();
+    shell(
+        four,
+        "python3 -m zipfile -e export.zip . && cut -c67- export/SHA256SUMS",
+    )
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn an_export_is_verified_offline_and_shows_every_change() {
     let clock = WrongClock::new();
@@ -131,6 +166,12 @@ async fn an_export_is_verified_offline_and_shows_every_change() {
         );
     }
     shell(&four, "cd out && sha256sum --check --quiet SHA256SUMS");
+    let without_checkpoint = |names: String| names.replace("checkpoint\n", "");
+    assert_eq!(
+        without_checkpoint(export_in_browser(&four).await),
+        without_checkpoint(shell(&four, "cut -c67- out/SHA256SUMS"))
+    );
+    run(&four, &VERIFY.replace("out", "export"));
     assert_fails(
         &aegis(&four, "space export default --dir out"),
         1,

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_answers::Text;
 use aegis_answers::sybil::{Influence, TippedDecision, TippedPage};
-use aegis_ledger::query::{ClosedVote, HISTORY_BALLOTS_MAX, ProposalFilter};
+use aegis_ledger::query::{self, ClosedVote, HISTORY_BALLOTS_MAX, ProposalFilter};
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, Effect, ProposalNo, ProposalRecord, Record as _, Status,
     UndoRecord, key,
@@ -47,6 +47,9 @@ pub(super) fn each_decision(
             visit(&record, &vote)?;
             decisions += 1;
             electors += vote.electors().len() as u64;
+            last = Some(record.no);
+        } else if query::deleted_ballots(archive, record.no)?.is_some() {
+            decisions += 1;
             last = Some(record.no);
         }
     }

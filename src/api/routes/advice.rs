@@ -8,6 +8,7 @@ use aegis_answers::schema;
 use aegis_http::Holder;
 use aegis_ledger::{AgentId, Archive, Principal, Refusal};
 
+use super::deleted::LeftOut;
 use crate::server::call::Call;
 use crate::server::reply::{HandlerResult, Reply};
 use crate::service::clock;
@@ -39,6 +40,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         _ => named,
     };
     let (genesis, index) = (call.backend().genesis().clone(), view.index);
+    let left_out = LeftOut::read(&*view.archive, &call.read_access())?;
     let cache = Arc::clone(&call.service().advice_cache);
     let advise = move |archive: &dyn Archive| {
         let adviser = Adviser {
@@ -52,5 +54,6 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         Ok(advice.ok_or_else(|| Refusal::unknown_proposal(no))?)
     };
     let advice = call.off_thread(view, advise).await;
-    Ok(Reply::json(&advice.map_err(|problem| problem.at(index))?).at(index))
+    let advice = advice.map_err(|problem| problem.at(index))?;
+    Ok(left_out.add_to(Reply::json(&advice).at(index)))
 }

@@ -16,6 +16,7 @@ use aegis_ledger::{AgentId, Archive, ArchiveError, Ratio, query};
 use http::StatusCode;
 use serde::Serialize;
 
+use super::deleted::LeftOut;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -108,6 +109,7 @@ pub(super) async fn analyse<T: Serialize + Send + 'static>(
     let index = view.index;
     let (caller, vote_cache) = (call.identity.holder(), call.service().vote_cache.clone());
     let (reader, read_access) = (vote_cache.clone(), call.read_access());
+    let left_out = LeftOut::read(&*view.archive, &read_access)?;
     let found = call.service().run_analysis(caller, view, move |archive| {
         analysis(&NewestDecisions {
             archive,
@@ -117,7 +119,7 @@ pub(super) async fn analyse<T: Serialize + Send + 'static>(
     });
     let found = found.await;
     tokio::spawn(vote_cache.forget());
-    Ok(Reply::json(&found?).at(index))
+    Ok(left_out.add_to(Reply::json(&found?).at(index)))
 }
 
 /// Reads the parameters that select the agents to compare.

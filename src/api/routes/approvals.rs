@@ -12,6 +12,7 @@ use http::header::{LOCATION, VARY};
 use http::{HeaderValue, StatusCode};
 
 use super::certified::accepts_media_type;
+use super::deleted::require_ballots;
 use super::long_poll::LongPoll;
 use super::submission;
 use crate::backend::Consistency;
@@ -175,6 +176,7 @@ async fn read_approval(
     no: ProposalNo,
 ) -> Result<(ApprovalView, LogIndex), Problem> {
     let view = call.read(consistency).await?;
+    require_ballots(&*view.archive, no)?;
     let approval = query::approval(&*view.archive, no)?;
     let approval = approval.ok_or_else(|| Refusal::unknown_proposal(no))?;
     Ok((approval, view.index))

@@ -56,10 +56,13 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         (None, Some(AuditSeq(after))) => after.saturating_add(1),
         (None, None) => 0,
     };
+    let view = call.read(parameters.finish()?).await?;
+    // These readers verify the log, so they also get the entries of deleted spaces, which have only ids and digests.
+    let (index, sees_all) = (view.index, call.read_access().sees_all());
     let read = move |archive: &dyn Archive| {
         let found = query::audit(archive, first, page.limit)?;
         let body = |entry: AuditEntry| {
-            Ok(match query::is_withheld(archive, entry.seq)? {
+            Ok(match !sees_all && query::is_withheld(archive, entry.seq)? {
                 true => AuditLogEntry::withheld(entry),
                 false => entry.into(),
             })
@@ -70,7 +73,8 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
             next_cursor: found.next.map(|seq| encode(&AuditSeq(seq))),
         })
     };
-    call.answer(parameters.finish()?, read).await
+    let list = call.off_thread(view, read).await;
+    Ok(Reply::json(&list.map_err(|problem| problem.at(index))?).at(index))
 }
 
 /// Verify the audit log

@@ -10,6 +10,7 @@ use http::header::{ACCEPT, VARY};
 use http::{HeaderMap, HeaderValue};
 
 use super::bundle::{self, BundleRequest};
+use super::deleted::require_bundle;
 use super::long_poll::LongPoll;
 use crate::backend::Consistency;
 use crate::documents::stored_document;
@@ -250,6 +251,7 @@ pub(crate) async fn bundle(call: &Call) -> HandlerResult {
     if record.is_some_and(|view| view.record.digest != Digest::of(&document)) {
         return Err(Problem::erased(no).at(index));
     }
+    require_bundle(&*view.archive, no).map_err(|problem| problem.at(index))?;
     let request = BundleRequest {
         proposal: no,
         ordinal,

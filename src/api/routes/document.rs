@@ -174,6 +174,7 @@ struct PublicDocument;
     sybil::tipped,
     spaces::list,
     spaces::read,
+    spaces::size,
     looks::read,
     looks::logo,
     agents::register,

@@ -4,7 +4,7 @@ use aegis_answers::erasures::{
     self, Erasure, ErasureList, ErasureReceipt, RetentionRule, RetentionRuleList,
 };
 use aegis_answers::schema;
-use aegis_ledger::{AgentId, Archive, ErasureNo, query};
+use aegis_ledger::{AgentId, Archive, BallotRetentionRecord, ErasureNo, Record as _, query};
 
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -13,7 +13,7 @@ use crate::server::reply::{HandlerResult, Reply};
 
 /// List orders to erase texts
 ///
-/// The newest order comes first.
+/// The newest order comes first. The list also has the orders to delete ballots and spaces.
 #[utoipa::path(
     get,
     path = erasures::LIST.template(),
@@ -69,7 +69,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     call.answer(consistency, read).await
 }
 
-/// List the rules that erase texts automatically
+/// List the rules that erase texts and delete ballots automatically
 #[utoipa::path(
     get,
     path = erasures::RULES.template(),
@@ -82,5 +82,10 @@ pub(crate) async fn rules(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let rules = query::retention_rules(&*view.archive)?.into_iter();
     let rules = rules.map(RetentionRule::from).collect();
-    Ok(Reply::json(&RetentionRuleList { rules }).at(view.index))
+    let mut ballots = Vec::new();
+    BallotRetentionRecord::each(&*view.archive, &[], None, |_, retention| {
+        ballots.push(retention.into());
+        Ok(())
+    })?;
+    Ok(Reply::json(&RetentionRuleList { rules, ballots }).at(view.index))
 }

@@ -11,6 +11,7 @@ use aegis_ledger::{
 };
 use serde::Serialize;
 
+use super::deleted::require_ballots;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::page::ListPage;
@@ -241,6 +242,7 @@ pub(crate) async fn electorate(call: &Call) -> HandlerResult {
     let page = parameters.page::<AgentId>()?;
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
+    require_ballots(&*view.archive, no)?;
     if let Some(agent) = agent {
         let genesis = call.backend().genesis();
         let found = query::elector(&*view.archive, genesis, no, &agent)?;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use aegis_answers::spaces::CallerSpace;
-use aegis_answers::spaces::{self, Space, SpaceList};
+use aegis_answers::spaces::{self, Space, SpaceList, SpaceSize};
 use aegis_ledger::{Archive, SpaceId, query};
 
 use crate::problem::Problem;
@@ -32,8 +32,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
         let (undecided, now) = (query::undecided(archive)?, clock(archive)?);
         let list_page = ListPage::fill(found.items, found.next, |space| {
             let open = undecided.get(&space.id).copied().unwrap_or(0);
-            let title = query::look(archive, Some(&space.id))?.title;
-            Ok((space.id.clone(), Space::new(space, title, open, now)))
+            Ok((space.id.clone(), Space::read(archive, space, open, now)?))
         })?;
         Ok(SpaceList {
             spaces: list_page.items,
@@ -61,10 +60,39 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
         let space = names.find(archive, &name)?;
         let space = space.ok_or_else(|| Problem::unknown_space(&name))?;
         let open = query::undecided(archive)?.remove(&space.id).unwrap_or(0);
-        let title = query::look(archive, Some(&space.id))?.title;
-        Ok(Space::new(space, title, open, clock(archive)?))
+        Ok(Space::read(archive, space, open, clock(archive)?)?)
     };
     call.answer(consistency, read).await
+}
+
+/// Measure a space
+///
+/// Unlike `bytes` of the space, this also counts members, electorates, results, events and indexes. The node reads all
+/// rows of the space for it.
+#[utoipa::path(
+    get,
+    path = spaces::SIZE.template(),
+    operation_id = "measure_space",
+    tag = "spaces",
+    params(("id" = String, Path, description = "The name of the space (not its `id`)"), super::parameters::ConsistencyParameter),
+    responses((status = 200, description = "The size", body = SpaceSize)),
+)]
+pub(crate) async fn size(call: &Call) -> HandlerResult {
+    let name = call.named_space()?;
+    let consistency = call.query()?.finish()?;
+    call.limit_to_space(&name);
+    let view = call.read(consistency).await?;
+    let (index, space) = (view.index, call.read_access().only.flatten());
+    let space = space.ok_or_else(|| Problem::unknown_space(&name))?;
+    let stored = call
+        .service()
+        .run_analysis(call.identity.holder(), view, move |archive| {
+            Ok(query::stored_bytes(archive, &space)?)
+        });
+    Ok(Reply::json(&SpaceSize {
+        stored_bytes: stored.await?,
+    })
+    .at(index))
 }
 
 /// Read your own space

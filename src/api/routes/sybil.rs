@@ -8,6 +8,7 @@ use aegis_answers::sybil::{self, NAMED_AGENTS_MAX, NewcomerGroups, TippedPage};
 use aegis_ledger::{AgentId, ProposalNo, Refusal, query};
 
 use super::analysis::{AnalysisScope, PROPOSALS_MAX, analyse, number, threshold};
+use super::deleted::LeftOut;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::query::encode;
@@ -76,6 +77,7 @@ pub(crate) async fn tipped(call: &Call) -> HandlerResult {
     let agents = agents.ok_or_else(|| Problem::invalid_query("`agents` is missing"))?;
     let view = call.read(parameters.finish()?).await?;
     let (index, service) = (view.index, call.service());
+    let left_out = LeftOut::read(&*view.archive, &call.read_access())?;
     let found = service.run_analysis(call.identity.holder(), view, move |archive| {
         // A misspelt id must not look like an agent that has tipped nothing.
         for id in &agents {
@@ -87,5 +89,5 @@ pub(crate) async fn tipped(call: &Call) -> HandlerResult {
             ..found
         })
     });
-    Ok(Reply::json(&found.await?).at(index))
+    Ok(left_out.add_to(Reply::json(&found.await?).at(index)))
 }

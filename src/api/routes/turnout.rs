@@ -10,6 +10,7 @@ use aegis_ledger::{
     ProposalRecord, Refusal, Role, VoteId, query,
 };
 
+use super::deleted::require_ballots;
 use super::votes::entries;
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -138,6 +139,7 @@ impl<'a> CurrentRound<'a> {
         let proposal = proposal
             .ok_or_else(|| Refusal::unknown_proposal(no))?
             .record;
+        require_ballots(archive, no)?;
         let frozen = proposal.frozen.as_ref();
         let frozen = frozen.ok_or_else(|| Problem::not_open(&proposal))?;
         Ok(Self {

@@ -14,6 +14,7 @@ use aegis_ledger::{
 };
 use http::StatusCode;
 
+use super::deleted::{LeftOut, require_ballots};
 use super::proposals::proposal_of;
 use crate::problem::Problem;
 use crate::requests::votes::{VoteBatch, VoteRequest};
@@ -163,6 +164,7 @@ fn parse_batch(
 pub(crate) async fn read(call: &Call) -> HandlerResult {
     let vote = call.vote()?;
     let view = call.read(call.query()?.finish()?).await?;
+    require_ballots(&*view.archive, vote.proposal)?;
     let record =
         query::ballot(&*view.archive, vote)?.ok_or_else(|| unknown_vote(&vote.to_string()))?;
     let body = entry(&*view.archive, (vote, record))?;
@@ -187,6 +189,7 @@ pub(crate) async fn prove(call: &Call) -> HandlerResult {
     let vote = call.vote()?;
     let trees = call.service().ballot_trees.clone();
     let read = move |archive: &dyn Archive| {
+        require_ballots(archive, vote.proposal)?;
         let record =
             query::ballot(archive, vote)?.ok_or_else(|| unknown_vote(&vote.to_string()))?;
         let counted = query::counted_ballot(archive, vote, record.round)?;
@@ -219,6 +222,7 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
         if query::proposal(archive, no)?.is_none() {
             return Err(Refusal::unknown_proposal(no).into());
         }
+        require_ballots(archive, no)?;
         let after = page.after.map(|BallotNo(number)| number);
         let found = query::ballots(archive, no, after, page.limit)?;
         let cursor_of = |vote: VoteId| BallotNo(vote.number);
@@ -229,7 +233,8 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
 
 /// List an agent's votes
 ///
-/// Sorted by proposal.
+/// Sorted by proposal. If a rule of retention has deleted ballots, the header `aegis-decisions-without-ballots` has the
+/// number of their decisions.
 #[utoipa::path(
     get,
     path = aegis_answers::votes::OF_AGENT.template(),
@@ -249,6 +254,7 @@ pub(crate) async fn of_agent(call: &Call) -> HandlerResult {
     let about = parameters.take_parsed("proposal", "the id of a proposal", |id| id.parse().ok())?;
     let page = parameters.page::<VoteId>()?;
     let read = move |archive: &dyn Archive| {
+        about.map(|no| require_ballots(archive, no)).transpose()?;
         let found = query::voter_ballots(archive, &agent, about, page.after, page.limit)?;
         // The ballots of a guest remain after its other data is deleted.
         if found.items.is_empty() && query::agent(archive, &agent)?.is_none() {
@@ -256,7 +262,16 @@ pub(crate) async fn of_agent(call: &Call) -> HandlerResult {
         }
         entries(archive, found.items, found.next, |vote| vote)
     };
-    call.answer(parameters.finish()?, read).await
+    let view = call.read(parameters.finish()?).await?;
+    let (index, left_out) = (
+        view.index,
+        LeftOut::read(&*view.archive, &call.read_access())?,
+    );
+    let list = call
+        .off_thread(view, read)
+        .await
+        .map_err(|problem| problem.at(index))?;
+    Ok(left_out.add_to(Reply::json(&list).at(index)))
 }
 
 /// List an agent's open votes

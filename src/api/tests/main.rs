@@ -20,6 +20,7 @@ mod committee;
 mod compression;
 mod contract;
 mod costs;
+mod deletions;
 mod drafts;
 mod events;
 mod exports;

@@ -144,11 +144,35 @@ pub(crate) async fn picture(
 pub(crate) async fn run(context: &mut Context<'_>, args: &AnalysisArgs) -> Result<(), Failure> {
     let client = context.client()?;
     let count = args.proposals.unwrap_or(PROPOSALS_DEFAULT);
+    if !matches!(
+        args.what,
+        AnalysisCommand::Outcomes(_) | AnalysisCommand::Voters(VoterAnalysis::Health)
+    ) {
+        note_deleted_ballots(context, &client).await?;
+    }
     match &args.what {
         AnalysisCommand::Voters(what) => show(context, &client, what, count).await,
         AnalysisCommand::Outcomes(it) => outcomes::run(context, &client, it, args.proposals).await,
         AnalysisCommand::Newcomers(it) => sybil::newcomers(context, &client, it, count).await,
         AnalysisCommand::Tipped(it) => sybil::tipped(context, &client, it, args.proposals).await,
+    }
+}
+
+async fn note_deleted_ballots(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
+    let rules = match client.retention_rules().await {
+        // Older nodes do not have this route.
+        Err(error) if error.refusal() == Some("not_found") => return Ok(()),
+        rules => rules?.value.ballots,
+    };
+    match rules
+        .iter()
+        .map(|rule| rule.decisions_without_ballots)
+        .sum::<u64>()
+    {
+        0 => Ok(()),
+        count => context.console.note(format_args!(
+            "decisions whose ballots were deleted are left out; there are {count}"
+        )),
     }
 }
 

@@ -4,6 +4,7 @@ use std::fs::File;
 use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
 
+use aegis_answers::audit::AuditLogEntry;
 use aegis_client::Client;
 use aegis_client::download::Download;
 use aegis_crypto::{Digest, merkle};
@@ -114,7 +115,7 @@ async fn prove_entry(
             format_args!("the node sent a proof of entry {entry}, but not the entry"),
         )
     })?;
-    let shown = audit_entry(line, 1).map_err(negative)?;
+    let shown = audit_entry(readable(line)?, 1).map_err(negative)?;
     let computed = shown.computed_hash();
     if shown.hash != computed {
         return Err(Failure::say(
@@ -160,6 +161,20 @@ async fn prove_growth(
         "the audit log of {} entries with the root {newer}\nbegins with the {from} entries of the root {older}",
         found.to
     ))
+}
+
+fn readable(entry: AuditLogEntry) -> Result<AuditLogEntry, Failure> {
+    match entry.is_withheld() {
+        false => Ok(entry),
+        true => Err(Failure::say(
+            Exit::Negative,
+            format_args!(
+                "entry {} cannot be verified, since the node withholds it as part of a private or deleted space\n\
+                 use the administrator's token",
+                entry.seq
+            ),
+        )),
+    }
 }
 
 fn expect_root(what: &str, found: Digest, expected: Option<Digest>) -> Result<(), Failure> {
@@ -242,7 +257,7 @@ async fn verify_online(
         let from = verifier.verified().entries;
         let page = client.audit_entries(from, PAGE).await?.value;
         for line in page.entries {
-            verifier.push(line).map_err(negative)?;
+            verifier.push(readable(line)?).map_err(negative)?;
             if verifier.verified().entries == verdict.entries {
                 agrees = verifier.verified().head == verdict.head;
             }

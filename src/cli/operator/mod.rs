@@ -12,6 +12,7 @@ pub(crate) mod doctor;
 pub(crate) mod enrolment;
 pub(crate) mod folder;
 pub(crate) mod init;
+mod leaving;
 pub(crate) mod look;
 pub(crate) mod membership;
 mod node_options;

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 use std::str::FromStr;
 
 use aegis_answers::agents::Agent;
+use aegis_answers::erasures::BallotRetention;
 use aegis_answers::spaces::{self, Space};
 use aegis_client::{Answer, Client};
 use aegis_ledger::acts::{
@@ -19,11 +20,12 @@ use crate::connection::deciders;
 use crate::connection::orders::OrderSigner;
 use crate::connection::space::changed_agent;
 use crate::operator::agent::{self, done};
+use crate::operator::leaving;
 use crate::operator::look::{self, LookArgs};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::terminal::text_file;
-use crate::voter::acts::{give, parse_category};
+use crate::voter::acts::{erasures, give, parse_category};
 use crate::voter::approvals::{confirm_all_touched, confirm_touched};
 
 /// The longest file with ids, in bytes: enough for a hundred thousand ids.
@@ -83,7 +85,23 @@ pub(crate) enum SpaceCommand {
         by: OrderSigner,
     },
     /// Copy the members, proposals and decisions of a space into a folder that can be verified offline
+    ///
+    /// If the folder has an earlier or unfinished export of the space, only what is new is downloaded.
     Export(ExportArgs),
+    /// Verify an export and record its digest, so that a rule of retention may delete the ballots in it
+    RecordExport {
+        #[command(flatten)]
+        export: ExportArgs,
+        #[command(flatten)]
+        by: OrderSigner,
+    },
+    /// Close a space now, and delete it with its members, proposals and ballots in seven days
+    Delete {
+        /// The space's name
+        name: Name,
+        #[command(flatten)]
+        by: OrderSigner,
+    },
     /// Remove a space that never had a member or a proposal
     Remove {
         /// The space's name
@@ -194,7 +212,13 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
         SpaceCommand::List => return list(context, &client).await,
         SpaceCommand::Show { name } => {
             let answer = client.space_named(name).await?;
-            return show(context, &answer);
+            return show(context, &client, &answer).await;
+        }
+        SpaceCommand::RecordExport { export, by } => {
+            return leaving::record_export(context, &client, export, by).await;
+        }
+        SpaceCommand::Delete { name, by } => {
+            return leaving::delete(context, &client, name, by).await;
         }
         SpaceCommand::Look(args) => return look::run(context, &client, args).await,
         SpaceCommand::Export(args) => return export::run(context, &client, args).await,
@@ -271,7 +295,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
         SpaceCommand::Quota { name, limits, by } => {
             let answer = client.space_named(name).await?;
             if !limits.is_any() {
-                return show(context, &answer);
+                return show(context, &client, &answer).await;
             }
             let before = answer.quota.into();
             let words = format!("Changed the limits of the space {name}.");
@@ -397,11 +421,55 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
     context.console.line(table)
 }
 
-fn show(context: &mut Context<'_>, space: &Answer<Space>) -> Result<(), Failure> {
+async fn show(
+    context: &mut Context<'_>,
+    client: &Client,
+    space: &Answer<Space>,
+) -> Result<(), Failure> {
     if context.wants_json() {
         return context.show_json(&space.raw);
     }
-    context.console.line(render(space))
+    context.console.line(render(space))?;
+    // Older nodes do not have this route.
+    let size = match client.read(&spaces::SIZE.of(&space.space)).await {
+        Err(error) if error.refusal() == Some("not_found") => return Ok(()),
+        size => size?.value,
+    };
+    if let Some(bytes) = size.stored_bytes {
+        context.console.line(format_args!(
+            "{:<16}{bytes} bytes before compression",
+            "stored"
+        ))?;
+    }
+    let rules = client.retention_rules().await?.value.ballots;
+    match rules
+        .iter()
+        .find(|rule| rule.space.as_ref() == Some(&space.id))
+    {
+        Some(rule) => context.console.line(format_args!(
+            "{:<16}{}",
+            "ballots",
+            describe_retention(rule)
+        )),
+        None => Ok(()),
+    }
+}
+
+fn describe_retention(rule: &BallotRetention) -> String {
+    let kept = match (rule.days, &rule.export) {
+        (None, _) => "are kept for ever".to_owned(),
+        (Some(days), None) => format!("are kept for {days} days, and until an export is recorded"),
+        (Some(days), Some(export)) => {
+            format!(
+                "are kept for {days} days, and all after closing {} until a newer export is recorded",
+                export.last_closing
+            )
+        }
+    };
+    format!(
+        "{kept}; decisions without their ballots: {}",
+        rule.decisions_without_ballots
+    )
 }
 
 /// Renders a space, with the use and the limit of each resource.
@@ -430,6 +498,14 @@ fn render(space: &Space) -> String {
         let used = used.map_or_else(|| "?".to_owned(), |used| used.to_string());
         let most = most.map_or_else(|| "no limit".to_owned(), |most| format!("of {most}"));
         text.push_str(&format!("\n{name:<16}{used} ({most})"));
+    }
+    if let Some(order) = &space.deletion {
+        text.push_str(&format!(
+            "\n{:<16}{}: {}",
+            "deletion",
+            order.erasure_id,
+            erasures::state(order)
+        ));
     }
     text
 }

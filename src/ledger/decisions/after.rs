@@ -331,6 +331,7 @@ impl Operation for VerifyOutcome {
             let detail = Reason::VerifiedAlready(no);
             return Err(Refusal::violation("accuracy_when_verified", detail).into());
         }
+        tx.require_ballots(no)?;
         let outcome = record
             .closed
             .as_ref()

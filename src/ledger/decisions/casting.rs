@@ -534,6 +534,14 @@ fn closed_or_unknown(
     let record = tx
         .read::<ProposalRecord>(&key::proposal(checked.proposal))?
         .ok_or_else(|| Refusal::unknown_proposal(checked.proposal))?;
+    let closed = Refusal::VotingClosed {
+        proposal: checked.proposal,
+        status: record.status,
+    };
+    // The archive still lists ballots that this log entry has deleted.
+    if tx.deleted_ballots(checked.proposal)?.is_some() {
+        return Err(closed.into());
+    }
     let prefix = key::voter_proposal(&checked.voter, checked.proposal);
     let end = key::after_prefix(&prefix);
     let mut numbers = Vec::new();
@@ -554,9 +562,5 @@ fn closed_or_unknown(
             return Ok(receipt);
         }
     }
-    Err(Refusal::VotingClosed {
-        proposal: checked.proposal,
-        status: record.status,
-    }
-    .into())
+    Err(closed.into())
 }

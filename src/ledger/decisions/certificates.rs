@@ -52,6 +52,14 @@ impl Ledger {
         if recorded.as_deref() == Some(envelope.as_bytes()) && omitted.is_empty() {
             return Ok(Receipt::Done);
         }
+        // The closing's other rows may be gone, and the omitted ballots must not come back.
+        if self
+            .spaces
+            .is_deleted(tx.space_of(closing.proposal)?.as_ref())
+            && tx.read::<UncertifiedRecord>(&record_key)?.is_none()
+        {
+            return Ok(Receipt::Done);
+        }
         // A closing that has a certificate can no longer be contested.
         let may_contest = recorded.is_none() && is_contestable(tx.archive, &closing)?;
         let statement = self.check_certificate(tx.archive, ordinal, &envelope, may_contest)?;

@@ -25,6 +25,7 @@ pub use crate::decisions::clock::CorrectTime;
 pub use crate::decisions::detection::{Analyse, Judge};
 pub use crate::decisions::overrides::RecordOverride;
 pub use crate::decisions::tiers::{EndTiers, RequireOpenVotes, SetTiers};
+pub use crate::deletions::{DeleteSpace, RecordExport, SetBallotRetention};
 pub use crate::documents::policies::InstallPolicy;
 pub use crate::look::host_names::SetHostName;
 pub use crate::look::{SetLogo, SetLook};
@@ -196,6 +197,9 @@ acts! {
     RevokeRequest,
     RequireSignedRequests,
     RequireOpenVotes,
+    SetBallotRetention,
+    RecordExport,
+    DeleteSpace,
 }
 
 impl Act {

@@ -103,6 +103,7 @@ impl Ledger {
         if std::mem::take(&mut self.core.is_restored) {
             self.restart_objections(&mut tx, before)?;
             self.restart_holds(&mut tx);
+            self.restart_deletions(&mut tx);
             self.suspend_joint_keys(&mut tx)?;
         }
         self.advance_deciders(&mut tx);
@@ -263,12 +264,19 @@ impl Ledger {
         }
     }
 
-    /// Moves old reasons, applies retention rules, and erases texts. Closings come first, since they compare the reasons
+    /// Moves old reasons, applies retention rules, and carries out orders. Closings come first, since they compare the reasons
     /// of their voters.
     fn tend_texts(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
         if self.core.level.erases_texts() && !self.is_unsettled() && !self.move_reasons(tx)? {
             self.apply_retention(tx)?;
-            self.erase_due(tx)?;
+            self.apply_ballot_rule(tx)?;
+            match self.erasures.due(tx.time) {
+                Some((no, order)) if order.subject.is_deletion() => {
+                    self.delete_due(tx, no, order)?
+                }
+                Some((no, order)) => self.erase_due(tx, no, order)?,
+                None => {}
+            }
         }
         Ok(())
     }

@@ -59,124 +59,169 @@ impl From<ErasureSubject> for RowOwner {
         match subject {
             ErasureSubject::Agent(id, _) => Self::Agent(id),
             ErasureSubject::Proposal(no) => Self::Proposal(no),
+            ErasureSubject::Ballots(old) => old.space.map_or(Self::Default, Self::Space),
+            ErasureSubject::Space(id) => Self::Space(id),
+        }
+    }
+}
+
+/// The part of a row that leads to its owner.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RowKey {
+    /// The key begins with the number of a proposal.
+    Proposal,
+    /// The key is the number of a closing.
+    Closing,
+    /// The key begins with [`key::of_space`].
+    Space,
+    /// The key is the id of a space, or empty for the cluster.
+    SpaceId,
+    AgentId,
+    /// The key begins with [`key::voter`].
+    Voter,
+    /// The value names the owner.
+    InValue(OwnedValue),
+    Shared,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum OwnedValue {
+    Delegation,
+    Override,
+    Erasure,
+    Logo,
+    HostName,
+}
+
+impl RowKey {
+    pub(crate) const fn of(table: Table) -> Self {
+        match table {
+            Table::Proposals
+            | Table::Open
+            | Table::Documents
+            | Table::Electorates
+            | Table::SharedElectorates
+            | Table::Tallies
+            | Table::Ballots
+            | Table::Rounds
+            | Table::Evidence
+            | Table::Judgements
+            | Table::Appeals
+            | Table::Effectiveness
+            | Table::Answers
+            | Table::Undo
+            | Table::ProposalSettings
+            | Table::ClusterProposals
+            | Table::Schedules
+            | Table::Texts
+            | Table::KeyCertificates
+            | Table::EncryptedSums
+            | Table::Signings
+            | Table::Signatures
+            | Table::Departures
+            | Table::IgnoredDelegations
+            | Table::AuthorSignatures
+            | Table::RevokedRequests
+            | Table::ProposalSpaces
+            | Table::DeletedBallots => Self::Proposal,
+            Table::Closings
+            | Table::Certificates
+            | Table::Uncertified
+            | Table::Omissions
+            | Table::Results
+            | Table::PartialDecryptions
+            | Table::Rulings => Self::Closing,
+            Table::ApprovalRules
+            | Table::RuledSpaces
+            | Table::Demands
+            | Table::Retention
+            | Table::Signers
+            | Table::Tiers
+            | Table::SpaceIndex
+            | Table::ElectorateParts
+            | Table::PartUses
+            | Table::TierWindows
+            | Table::BallotRetention
+            | Table::SpaceDeletions => Self::Space,
+            Table::Spaces | Table::Looks => Self::SpaceId,
+            Table::Agents | Table::AgentSummaries | Table::Invitations => Self::AgentId,
+            Table::VotesByVoter => Self::Voter,
+            Table::Delegations => Self::InValue(OwnedValue::Delegation),
+            Table::Overrides => Self::InValue(OwnedValue::Override),
+            Table::Erasures => Self::InValue(OwnedValue::Erasure),
+            Table::Logos => Self::InValue(OwnedValue::Logo),
+            Table::HostNames => Self::InValue(OwnedValue::HostName),
+            // Counters, tables that all spaces share, tables that no API response is made from, and rows that can be found
+            // only with a key from a row that the reader may see.
+            Table::Core
+            | Table::Audit
+            | Table::Tokens
+            | Table::Requests
+            | Table::RequestExpiry
+            | Table::Events
+            | Table::Justifications
+            | Table::Committees
+            | Table::Foundings
+            | Table::PostQuantumKeys
+            | Table::KeyLists
+            | Table::Tree
+            | Table::RetiredKeys
+            | Table::GuestKeys
+            | Table::OrderSeqs
+            | Table::Policies
+            | Table::Categories
+            | Table::Parameters
+            | Table::Modules
+            | Table::Conduct
+            | Table::EntrySpaces
+            | Table::Deciders
+            | Table::MovedReasons
+            | Table::IndexProgress
+            | Table::CleanedNodes
+            | Table::JointKeys
+            | Table::KeyQueue
+            | Table::SignersState
+            | Table::SignerSlots
+            | Table::InvalidShares
+            | Table::Chores => Self::Shared,
         }
     }
 }
 
 /// The owner of the row with this key.
 pub(crate) fn owner(table: Table, key: &[u8], value: &[u8]) -> Result<RowOwner, ArchiveError> {
-    let number = || {
-        let first = key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
-        first.ok_or_else(|| invalid_key(table, key))
-    };
-    let text = |bytes: &[u8]| str::from_utf8(bytes).map(str::to_owned).ok();
+    let number = || key.first_chunk().map(|bytes| u64::from_be_bytes(*bytes));
     let agent = |bytes: &[u8]| {
-        let id = text(bytes).and_then(|id| id.parse().ok());
-        id.map(RowOwner::Agent)
-            .ok_or_else(|| invalid_key(table, key))
+        str::from_utf8(bytes)
+            .ok()?
+            .parse()
+            .ok()
+            .map(RowOwner::Agent)
     };
-    Ok(match table {
-        Table::Proposals
-        | Table::Open
-        | Table::Documents
-        | Table::Electorates
-        | Table::SharedElectorates
-        | Table::Tallies
-        | Table::Ballots
-        | Table::Rounds
-        | Table::Evidence
-        | Table::Judgements
-        | Table::Appeals
-        | Table::Effectiveness
-        | Table::Answers
-        | Table::Undo
-        | Table::ProposalSettings
-        | Table::ClusterProposals
-        | Table::Schedules
-        | Table::Texts
-        | Table::KeyCertificates
-        | Table::EncryptedSums
-        | Table::Signings
-        | Table::Signatures
-        | Table::Departures
-        | Table::IgnoredDelegations
-        | Table::AuthorSignatures
-        | Table::RevokedRequests
-        | Table::ProposalSpaces => RowOwner::Proposal(ProposalNo(number()?)),
-        Table::Closings
-        | Table::Certificates
-        | Table::Uncertified
-        | Table::Omissions
-        | Table::Results
-        | Table::PartialDecryptions
-        | Table::Rulings => RowOwner::Closing(Ordinal(number()?)),
-        Table::Agents | Table::AgentSummaries | Table::Invitations => agent(key)?,
-        Table::VotesByVoter => {
-            let id = key::voter_of(key).ok_or_else(|| invalid_key(table, key))?;
-            agent(id)?
-        }
-        Table::Delegations => RowOwner::Agent(DelegationRecord::decode(value)?.from),
-        Table::Overrides => RowOwner::Agent(OverrideRecord::decode(value)?.agent),
-        Table::Erasures => ErasureRecord::decode(value)?.subject.into(),
-        Table::ApprovalRules
-        | Table::RuledSpaces
-        | Table::Demands
-        | Table::Retention
-        | Table::Signers
-        | Table::Tiers
-        | Table::SpaceIndex
-        | Table::ElectorateParts
-        | Table::PartUses
-        | Table::TierWindows => match key::space_of_rule(key) {
-            Some("") => RowOwner::Default,
-            space => {
-                let id = space.and_then(|id| id.parse().ok());
-                RowOwner::Space(id.ok_or_else(|| invalid_key(table, key))?)
-            }
+    let space = |id: &str| id.parse().ok().map(RowOwner::Space);
+    let owner = match RowKey::of(table) {
+        RowKey::Proposal => number().map(|no| RowOwner::Proposal(ProposalNo(no))),
+        RowKey::Closing => number().map(|no| RowOwner::Closing(Ordinal(no))),
+        RowKey::Space => match key::space_of_rule(key) {
+            Some("") => Some(RowOwner::Default),
+            id => id.and_then(space),
         },
-        Table::Logos => LogoRecord::decode(value)?
-            .space
-            .map_or(RowOwner::Everybody, RowOwner::Space),
-        Table::HostNames => RowOwner::Space(HostSpace::decode(value)?.0),
-        Table::Looks if key.is_empty() => RowOwner::Everybody,
-        Table::Spaces | Table::Looks => {
-            let id = text(key).and_then(|id| id.parse().ok());
-            RowOwner::Space(id.ok_or_else(|| invalid_key(table, key))?)
-        }
-        // Counters, tables that all spaces share, tables that no API response is made from, and rows that can be found
-        // only with a key from a row that the reader may see.
-        Table::Core
-        | Table::Audit
-        | Table::Tokens
-        | Table::Requests
-        | Table::RequestExpiry
-        | Table::Events
-        | Table::Justifications
-        | Table::Committees
-        | Table::Foundings
-        | Table::PostQuantumKeys
-        | Table::KeyLists
-        | Table::Tree
-        | Table::RetiredKeys
-        | Table::GuestKeys
-        | Table::OrderSeqs
-        | Table::Policies
-        | Table::Categories
-        | Table::Parameters
-        | Table::Modules
-        | Table::Conduct
-        | Table::EntrySpaces
-        | Table::Deciders
-        | Table::MovedReasons
-        | Table::IndexProgress
-        | Table::CleanedNodes
-        | Table::JointKeys
-        | Table::KeyQueue
-        | Table::SignersState
-        | Table::SignerSlots
-        | Table::InvalidShares
-        | Table::Chores => RowOwner::Everybody,
-    })
+        RowKey::SpaceId if key.is_empty() => Some(RowOwner::Everybody),
+        RowKey::SpaceId => str::from_utf8(key).ok().and_then(space),
+        RowKey::AgentId => agent(key),
+        RowKey::Voter => key::voter_of(key).and_then(agent),
+        RowKey::InValue(kind) => Some(match kind {
+            OwnedValue::Delegation => RowOwner::Agent(DelegationRecord::decode(value)?.from),
+            OwnedValue::Override => RowOwner::Agent(OverrideRecord::decode(value)?.agent),
+            OwnedValue::Erasure => ErasureRecord::decode(value)?.subject.into(),
+            OwnedValue::Logo => LogoRecord::decode(value)?
+                .space
+                .map_or(RowOwner::Everybody, RowOwner::Space),
+            OwnedValue::HostName => RowOwner::Space(HostSpace::decode(value)?.0),
+        }),
+        RowKey::Shared => Some(RowOwner::Everybody),
+    };
+    owner.ok_or_else(|| invalid_key(table, key))
 }
 
 fn invalid_key(table: Table, key: &[u8]) -> ArchiveError {

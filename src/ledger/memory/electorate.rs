@@ -35,6 +35,11 @@ impl Transaction<'_> {
         self.put_list::<ElectorateRecord>(no, electors, level)
     }
 
+    pub(crate) fn delete_electorate(&mut self, no: ProposalNo) -> Result<(), ArchiveError> {
+        SharedElectorate::remove(self, no)?;
+        self.delete_parts::<ElectorateRecord>(no, 0)
+    }
+
     pub(crate) fn electorate(
         &self,
         no: ProposalNo,

@@ -3,6 +3,7 @@
 pub(crate) mod agenda;
 pub(crate) mod agents;
 pub(crate) mod approval_rules;
+pub(crate) mod ballot_rules;
 pub(crate) mod conduct;
 pub(crate) mod deciders;
 pub(crate) mod delegations;

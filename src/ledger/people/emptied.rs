@@ -8,11 +8,12 @@ use crate::memory::state::Ledger;
 use crate::memory::state::spaces::ProposalSpace;
 use crate::people::spaces::unknown;
 use crate::refusals::answer::Receipt;
+use crate::refusals::deletion::DeletionFault;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{ArchiveError, ScanOrder};
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::Record as _;
+use crate::tables::record::{Record as _, SpaceDeletion, key};
 use crate::tables::space_index;
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
@@ -23,8 +24,8 @@ use crate::types::principal::AuthorizedGroup;
 input! {
     /// Remove an empty space
     ///
-    /// A space can be removed if it never had a member or a proposal. Others can only be closed, because their decisions
-    /// stay: set the limits of their members and proposals to 0.
+    /// A space can be removed if it never had a member or a proposal. Others can be closed, by setting the
+    /// limits of their members and proposals to 0, or deleted with `delete_space`.
     RemoveSpace {
         /// The space.
         space: Name,
@@ -56,11 +57,26 @@ impl Operation for RemoveSpace {
         let has_agents = agents
             .next()
             .is_some_and(|agent| agent.id.space().as_ref() == Some(&id));
+        // The order to delete the space would belong to `default` afterwards.
+        if tx
+            .read::<SpaceDeletion>(&key::of_space(Some(&id)))?
+            .is_some()
+        {
+            return Err(Refusal::violation("space", DeletionFault::Closed.into()).into());
+        }
         if has_agents || has_proposals(tx, &id)? {
             return Err(Refusal::invalid("space", Reason::SpaceNotEmpty).into());
         }
         tx.record_space(&id);
         tx.remove_look(&id)?;
+        if ledger
+            .erasures
+            .ballot_rules
+            .get(&Some(id.clone()))
+            .is_some()
+        {
+            ledger.erasures.ballot_rules.delete(tx, &id);
+        }
         ledger.spaces.remove(tx, &id);
         Ok(Receipt::Done)
     }

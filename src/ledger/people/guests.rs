@@ -170,7 +170,7 @@ impl Ledger {
         let Some(record) = tx.read::<AgentRecord>(&key::agent(id))? else {
             return Ok(());
         };
-        let has_voted = has_voted(tx.archive, id)?;
+        let has_voted = has_voted(tx.archive, id)? || self.spaces.is_deleted(id.space().as_ref());
         for kid in record.kids() {
             if let Some(bound) = record.bound_key(&kid).filter(|_| has_voted) {
                 let key_record = GuestKeyRecord::new(id.clone(), &bound);

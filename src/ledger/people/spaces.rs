@@ -12,8 +12,10 @@ use crate::authority::permission::{PermissionSubject, Subject, forbidden};
 use crate::documents::ballot::Ballot;
 use crate::documents::document::Document;
 use crate::memory::state::Ledger;
+use crate::memory::state::erasures::ErasureSubject;
 use crate::memory::state::spaces::{Quota, SpaceRecord};
 use crate::refusals::answer::Receipt;
+use crate::refusals::deletion::DeletionFault;
 use crate::refusals::reason::{Limit, Reason};
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
@@ -80,7 +82,7 @@ impl Operation for CreateSpace {
         if name.as_str() == DEFAULT_SPACE || ledger.spaces.named(&name).is_some() {
             return Err(Refusal::invalid("space", Reason::SpaceExists(name)).into());
         }
-        if ledger.spaces.len() >= SPACES_MAX {
+        if ledger.spaces.present().count() >= SPACES_MAX {
             let reason = Reason::Spaces { max: SPACES_MAX };
             return Err(Refusal::violation("spaces_max", reason).into());
         }
@@ -92,16 +94,8 @@ impl Operation for CreateSpace {
             .finish();
         let id = digest.to_string().chars().take(SpaceId::CHARS).collect();
         let space = SpaceRecord {
-            id: SpaceId::drawn(id),
-            name,
             is_public: public,
-            created_at: tx.time,
-            quota: Quota::default(),
-            policies: Default::default(),
-            members: 0,
-            bytes: 0,
-            day: 0,
-            ballots: 0,
+            ..SpaceRecord::new(SpaceId::drawn(id), name, tx.time)
         };
         tx.record_space(&space.id);
         ledger.fix_residents(tx);
@@ -319,15 +313,20 @@ impl Ledger {
             _ => None,
         };
         let own = caller.map(|caller| self.spaces.space_of(&caller.id).map(|space| &space.id));
-        if let Some(Some(space)) = own {
+        if let (Some(Some(space)), Some(caller)) = (own, caller) {
             tx.record_space(space);
+            if self.spaces.is_deleted(Some(space)) {
+                return Err(Refusal::unknown_agent(&caller.id).into());
+            }
         }
         for subject in subjects {
             let space = match subject {
                 Subject::Agent(id) => self.spaces.space_of(id).map(|space| space.id.clone()),
                 Subject::Proposal(no) => tx.space_of(*no)?,
             };
-            if own.is_some_and(|own| own != space.as_ref()) {
+            if own.is_some_and(|own| own != space.as_ref())
+                || self.spaces.is_deleted(space.as_ref())
+            {
                 return Err(match subject {
                     Subject::Agent(id) => Refusal::unknown_agent(id),
                     Subject::Proposal(no) => Refusal::unknown_proposal(no),
@@ -393,8 +392,23 @@ impl Ledger {
     /// Refuses a new agent if the space already has the maximum number of members.
     pub(crate) fn check_members(&self, id: &AgentId) -> Result<(), Refusal> {
         match self.spaces.space_of(id) {
-            Some(space) => within(Limit::Members, space.quota.members, space.members),
+            Some(space) => self.check_is_open(space).and(within(
+                Limit::Members,
+                space.quota.members,
+                space.members,
+            )),
             None => Ok(()),
+        }
+    }
+
+    /// Refuses new members and proposals from the order to delete a space on.
+    fn check_is_open(&self, space: &SpaceRecord) -> Result<(), Refusal> {
+        let order = self
+            .erasures
+            .open_for(&ErasureSubject::Space(space.id.clone()));
+        match space.is_deleted || order.is_some() {
+            true => Err(Refusal::violation("space", DeletionFault::Closed.into())),
+            false => Ok(()),
         }
     }
 
@@ -405,6 +419,7 @@ impl Ledger {
         space: &SpaceRecord,
         bytes: usize,
     ) -> Result<(), CommandError> {
+        self.check_is_open(space)?;
         if space.quota.open_proposals.is_some() {
             let mut open = 0_u32;
             for record in self.agenda.records() {
@@ -453,11 +468,23 @@ impl Ledger {
     pub(crate) fn bytes_of(&self, ballot: &Ballot, hides_answers: bool) -> usize {
         let reason = ballot.justification.as_ref();
         let reason = reason.filter(|_| self.core.level.counts_justification_sizes());
-        let reason_len = reason.map_or(0, String::len);
+        self.counted_bytes(
+            ballot.jws.len(),
+            reason.map_or(0, String::len),
+            hides_answers,
+        )
+    }
+
+    pub(crate) fn counted_bytes(
+        &self,
+        jws_len: usize,
+        reason_len: usize,
+        hides_answers: bool,
+    ) -> usize {
         let reason_len = self.core.level.size_of_reason(reason_len, hides_answers);
         let statement_len = match hides_answers {
             true => HIDDEN_BALLOT_BYTES,
-            false => ballot.jws.len(),
+            false => jws_len,
         };
         statement_len.saturating_add(reason_len)
     }

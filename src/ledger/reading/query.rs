@@ -13,8 +13,10 @@ mod closed_vote;
 mod contributions;
 mod counted;
 mod deciders;
+mod deletions;
 mod departures;
 mod elector;
+mod events;
 mod first_ballot;
 mod governance;
 mod history;
@@ -30,6 +32,7 @@ mod rows;
 mod signers;
 mod signing;
 mod spaces;
+mod stored_bytes;
 mod succession;
 mod timing;
 mod tree;
@@ -54,6 +57,7 @@ use crate::tables::record::AgentRecord;
 use crate::tables::record::BallotRecord;
 use crate::tables::record::ClosingRecord;
 use crate::tables::record::CoreRecord;
+use crate::tables::record::DeletedBallots;
 use crate::tables::record::EvidenceRecord;
 use crate::tables::record::ProposalRecord;
 use crate::tables::record::Record;
@@ -100,8 +104,11 @@ pub use closed_vote::{ClosedVote, CountResult};
 pub use contributions::awaits_contribution;
 pub use counted::{BallotTree, CountedBallot, counted_ballot};
 pub use deciders::{deciders, deciders_are_missing, new_keys_of_deciders};
+pub use deletions::{ballot_retention, decisions_without_ballots, deleted_ballots, space_deletion};
 pub use departures::{counted_departures, departure, departures, ignored_delegations};
 pub use elector::{ElectorWithDelegate, elector, electorate, electors, electors_after, open_votes};
+pub use events::{EventsPage, event_number, events, events_for};
+pub(crate) use events::{first_event_number, oldest_event};
 pub use first_ballot::is_first_ballot;
 pub use governance::{
     KeyedPage, appeal, author_signature, delegations, delegations_to_former_members, detected,
@@ -111,7 +118,7 @@ pub use history::{HISTORY_BALLOTS_MAX, health, history};
 pub use inclusion::{BallotVerifier, Inclusion, inclusion};
 pub use invitations::{invitations, invitations_of};
 pub use live::LiveResults;
-pub use log::{AuditVerdict, EventsPage, audit, event_number, events, events_for, verify_audit};
+pub use log::{AuditVerdict, audit, verify_audit};
 pub use panel::panel;
 pub use reasons::each_reason;
 pub use recount::{
@@ -130,6 +137,7 @@ pub use signing::{
     verified_signing_shares,
 };
 pub use spaces::{SpaceNames, is_withheld, space, spaces, undecided};
+pub use stored_bytes::stored_bytes;
 pub use succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};
 pub use timing::{
     TimedClosing, VotingPeriod, first_time_after, is_open_by_clock, signable_from, timed_closing,
@@ -200,6 +208,7 @@ pub struct ProposalView {
     pub counting: CountingSettings,
     /// The options that have won, and those that are tied. Both are empty until voting has ended.
     pub winners: Winners<OptionId>,
+    pub deleted_ballots: Option<DeletedBallots>,
 }
 
 impl ProposalView {
@@ -253,7 +262,12 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
         None => (settings.is_secret(), settings.counting),
     };
     let winners = winners(archive, &record)?;
+    let deleted_ballots = match record.closed {
+        Some(_) => deleted_ballots(archive, record.no)?,
+        None => None,
+    };
     Ok(ProposalView {
+        deleted_ballots,
         record,
         tally,
         policy,
@@ -627,7 +641,7 @@ pub fn state_digest(archive: &dyn Archive) -> Result<Digest, ArchiveError> {
     Ok(hasher.map(Hasher::finish).unwrap_or(Digest::ZERO))
 }
 
-fn last_number(row_key: &[u8], what: &str) -> Result<u64, ArchiveError> {
+pub(crate) fn last_number(row_key: &[u8], what: &str) -> Result<u64, ArchiveError> {
     let bytes = row_key.last_chunk::<8>();
     bytes
         .map(|bytes| u64::from_be_bytes(*bytes))

@@ -1,7 +1,9 @@
 //! Lists the decisions that an order to erase texts waits for, and the texts that it leaves.
 
+use crate::deletions::dependent_of;
 use crate::memory::state::erasures::{ErasureRecord, ErasureState, ErasureSubject};
 use crate::reading::query::{self, ProposalFilter, ROWS_SCANNED_MAX};
+use crate::refusals::deletion::DeletionFault;
 use crate::signers::lifecycle::signer_defined_by;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{AppealRecord, BallotRecord, ProposalRecord, Record, key};
@@ -27,6 +29,8 @@ pub struct ErasureRemains {
     pub undecided: Vec<(ProposalNo, Status)>,
     /// The signer that must end before the proposal that defines it can be erased.
     pub signer: Option<Name>,
+    /// The reason why a space cannot be deleted yet.
+    pub dependent: Option<DeletionFault>,
     /// The proposals that the agent wrote. Each needs an order of its own.
     pub proposals: Vec<ProposalNo>,
     /// Whether the order has left reasons for overrides, because the cluster's level was too low.
@@ -53,6 +57,10 @@ impl ErasureRecord {
                     remains.add(archive, self, &record)?;
                 }
             }
+            ErasureSubject::Space(ref space) if self.state == ErasureState::Waiting => {
+                remains.dependent = dependent_of(archive, space)?;
+            }
+            ErasureSubject::Ballots(_) | ErasureSubject::Space(_) => {}
         }
         if let (ErasureSubject::Proposal(no), true) = (&self.subject, self.is_open()) {
             remains.signer = signer_defined_by(&Transaction::reading(archive), *no)?;

@@ -7,6 +7,7 @@
 
 use std::borrow::Cow;
 use std::ops::ControlFlow;
+use std::sync::OnceLock;
 
 use crate::decisions::hidden::HiddenAnswerFilter;
 use crate::indexing::owner::{RowOwner, owner};
@@ -15,6 +16,7 @@ use crate::tables::archive::{Archive, ArchiveError, ScanOrder, Visitor};
 use crate::tables::record::key;
 use crate::tables::space_index::{self, INDEXED, IndexedRange};
 use crate::tables::table::Table;
+use crate::texts::erasing::rows_after;
 use crate::types::ids::{AgentId, SpaceId};
 
 /// With more public spaces than this, a list of all spaces is faster without the index.
@@ -62,7 +64,7 @@ impl ReadAccess {
             Some(space) => space.is_public || self.own.as_ref() == id,
         };
         let is_requested = self.only.as_ref().is_none_or(|only| only.as_ref() == id);
-        (self.all || may_read) && is_requested
+        (self.all || may_read) && is_requested && space.is_none_or(|space| !space.is_deleted)
     }
 
     /// Returns the spaces in which the index has all rows that the reader sees, or `None` if the index is of no use.
@@ -97,6 +99,8 @@ impl ReadAccess {
 pub struct Visible {
     archive: Box<dyn Archive>,
     read_access: ReadAccess,
+    /// Whether the deletion of any space was ordered.
+    has_deletions: OnceLock<bool>,
 }
 
 impl Visible {
@@ -105,7 +109,24 @@ impl Visible {
         Self {
             archive,
             read_access,
+            has_deletions: OnceLock::new(),
         }
+    }
+
+    /// Returns true if the owners of a table's rows do not matter. Nobody sees a deleted space, but backups need its orders.
+    fn shows_all(&self, table: Table) -> Result<bool, ArchiveError> {
+        if !self.read_access.sees_all() {
+            return Ok(false);
+        }
+        let has_deletions = match self.has_deletions.get() {
+            Some(known) => *known,
+            None => {
+                let found =
+                    !rows_after(&*self.archive, Table::SpaceDeletions, &[], &[], 1)?.is_empty();
+                *self.has_deletions.get_or_init(|| found)
+            }
+        };
+        Ok(table == Table::Erasures || !has_deletions)
     }
 
     /// Removes the answers of hidden votes.
@@ -142,7 +163,7 @@ impl Archive for Visible {
         let Some(value) = self.archive.get(table, key)? else {
             return Ok(None);
         };
-        if !self.read_access.sees_all() && !self.shows(&owner(table, key, &value)?)? {
+        if !self.shows_all(table)? && !self.shows(&owner(table, key, &value)?)? {
             return Ok(None);
         }
         let shown = self.answer_filter().show(table, key, &value)?;
@@ -161,7 +182,8 @@ impl Archive for Visible {
         // The last owner and whether it is shown: rows of one owner usually follow each other.
         let mut last = (RowOwner::Everybody, true);
         let mut answer_filter = self.answer_filter();
-        // All rows of events are shown, since their numbers must have no gaps.
+        let shows_all = self.shows_all(table)?;
+        // All rows of events are shown, since the votes of several spaces can share one.
         let indexed_spaces = match INDEXED.contains(&table) && table != Table::Events {
             true => self.read_access.indexed_spaces(&*self.archive)?,
             false => None,
@@ -169,7 +191,7 @@ impl Archive for Visible {
         while to.as_ref().is_none_or(|to| from < *to) {
             let (mut fault, mut hidden_space) = (None, None);
             let mut visit_row = |key: &[u8], value: &[u8]| {
-                if self.read_access.sees_all() {
+                if shows_all {
                     return Ok((true, None));
                 }
                 let owner = owner(table, key, value)?;

@@ -3,6 +3,7 @@
 pub(crate) mod answer;
 pub(crate) mod ballot_cause;
 pub(crate) mod counting;
+pub(crate) mod deletion;
 pub(crate) mod federation;
 pub(crate) mod format;
 pub(crate) mod invitation;

@@ -23,6 +23,7 @@ use serde::{Deserialize, Serialize};
 use self::phrases::{ask_again, choice_of, no_joint_key, own_space, rounds_text, together};
 pub(crate) use self::values::{Limit, OracleTask, OtherKey, Unit};
 use crate::refusals::counting::CountingFault;
+use crate::refusals::deletion::DeletionFault;
 use crate::refusals::format::FormatFault;
 use crate::refusals::invitation::InvitationFault;
 use crate::refusals::signer::SignerFault;
@@ -768,6 +769,8 @@ pub enum Reason {
         "{0} accepts only requests that their requester has signed; submit it with the requester's key"
     )]
     UnsignedRequest(Name),
+    #[error("{0}")]
+    Deletion(Box<DeletionFault>),
 }
 
 #[cfg(test)]

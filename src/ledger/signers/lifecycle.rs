@@ -67,6 +67,8 @@ impl Operation for RequestSignature {
         let record = ledger.stored_proposal(tx, self.proposal)?;
         let about = PermissionSubject::Proposal(&record);
         Self::admit(ledger, tx, caller, about, SignerFault::Request.into())?;
+        // The seats count the ballots again before they sign.
+        tx.require_ballots(record.no)?;
         let signing = match self.signer.as_str() {
             DECISIONS_SIGNER => ledger.signing_of_statement(tx, &record, self.signer)?,
             _ => ledger.repeated_signing(tx, &record, self.signer)?,

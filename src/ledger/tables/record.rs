@@ -8,6 +8,7 @@ mod chore;
 mod closing;
 mod committee;
 mod core;
+mod deletion;
 mod departure;
 mod effect;
 mod event;
@@ -41,6 +42,9 @@ pub use closing::{
 };
 pub use committee::{CommitteeChange, CommitteeRecord, FoundingRecord, SeatRecord};
 pub use core::CoreRecord;
+pub use deletion::{
+    BallotRetentionRecord, BallotRule, DeletedBallots, RecordedExport, SpaceDeletion,
+};
 pub use departure::{Departure, DepartureCause, DepartureRecord, IgnoredDelegations};
 pub use effect::Effect;
 pub use event::EventRecord;

@@ -121,7 +121,8 @@ impl IndexedRange {
         }
     }
 
-    fn keys(
+    /// Returns the first keys of one space, at most `limit`.
+    pub(crate) fn keys(
         &self,
         archive: &dyn Archive,
         space: Option<&SpaceId>,

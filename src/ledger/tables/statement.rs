@@ -316,8 +316,15 @@ pub(crate) fn statement(
     let missing = |what: &str| ArchiveError {
         reason: format!("closing {ordinal} has no {what}"),
     };
-    let proposal = ProposalRecord::read(archive, &key::proposal(closing.proposal))?
-        .ok_or_else(|| missing("proposal"))?;
+    let Some(proposal) = ProposalRecord::read(archive, &key::proposal(closing.proposal))? else {
+        // A closing from before the first committee has no certificate, and its space may be deleted.
+        let is_early = ordinal < epochs::certified_from(archive, trust)?;
+        return if is_early {
+            Ok(None)
+        } else {
+            Err(missing("proposal"))
+        };
+    };
     let audit = AuditEntry::read(archive, &key::number(closing.audit_entry))?
         .ok_or_else(|| missing("audit entry"))?;
     let next_committee = match next_committee(archive, trust, ordinal, &closing, &proposal)? {

@@ -239,6 +239,12 @@ tables! {
     ElectorateParts = 84, "parts_of_electorates", Seven, texts: None, answers: None, person: Omitted("a rule of the group");
     /// The reference count of each part of an electorate, by space and digest.
     PartUses = 85, "uses_of_parts", Seven, texts: None, answers: None, person: None;
+    /// The rules that delete old ballots, with the last recorded export, by space.
+    BallotRetention = 86, "retention_of_ballots", Seven, texts: None, answers: None, person: Omitted("a rule of the group");
+    /// The decisions whose ballots were deleted, by proposal number.
+    DeletedBallots = 87, "deleted_ballots", Seven, texts: None, answers: None, person: None;
+    /// The numbers of the orders to delete spaces, by space. Withdrawn orders have no row.
+    SpaceDeletions = 88, "deletions_of_spaces", Seven, texts: None, answers: None, person: None;
 }
 
 impl Table {

@@ -29,6 +29,8 @@ fn happened(home: SpaceNo, place: SpaceNo) -> BTreeMap<&'static str, CallerResul
                 "not_certified" if declared.kind == "request_signature" => DONE,
                 // Nor has it a signer.
                 "policy_violation" if declared.kind == "revoke_request" => DONE,
+                // Its spaces have operators.
+                "invalid_field" if declared.kind == "delete_space" => DONE,
                 code => code,
             }
         });

@@ -48,7 +48,7 @@ pub fn find(world: &World, no: ErasureNo) -> ErasureRecord {
 }
 
 /// Applies ticks until nothing is due any more, as a leader does.
-fn settle(world: &mut World) {
+pub fn settle(world: &mut World) {
     for _ in 0..10_000 {
         if !world.ledger.is_due(LedgerTime(world.now)) {
             world.restart();
@@ -510,9 +510,13 @@ pub fn all_orders(world: &World) -> Vec<(ErasureNo, ErasureRecord)> {
 /// Brings the orders in a snapshot up to date, as a restore does. Returns the number of orders that changed.
 pub fn restore_orders(snapshot: &mut World, later: &[(ErasureNo, ErasureRecord)]) -> usize {
     let repeated = snapshot.ledger.repeat_erasures(&snapshot.tables, later);
-    let repeated = repeated.unwrap();
+    let (changes, repeated) = repeated.unwrap();
     let count = repeated.len();
-    snapshot.tables.write(repeated);
+    let index = snapshot
+        .ledger
+        .index_changes(&snapshot.tables, &changes)
+        .unwrap();
+    snapshot.tables.write([changes, index].concat());
     settle(snapshot);
     let ledger = &mut snapshot.ledger;
     let pending = ledger.restore_pending_erasures(&snapshot.tables, later);

@@ -342,7 +342,7 @@ fn a_restored_ledger_erases_the_reason_of_a_deleted_guest_again() {
         last_index: LogIndex(1),
     };
     let orders = vec![(ErasureNo(1), order)];
-    let changes = world
+    let (changes, _) = world
         .ledger
         .repeat_erasures(&world.tables, &orders)
         .unwrap();

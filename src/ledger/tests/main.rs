@@ -21,6 +21,8 @@ mod crowds;
 mod deciders;
 mod decisions;
 mod delegation;
+mod deleted_ballots;
+mod deleted_spaces;
 mod departures;
 mod detection;
 mod driver;

@@ -137,7 +137,10 @@ pub trait SeatWorld {
     fn set_parameter(&mut self, name: &str, value: serde_json::Value, voters: u32);
     fn propose_secret(&mut self, extra: serde_json::Value) -> Result<ProposalNo, Refusal>;
     /// Encrypts a choice, or several in approval voting.
-    fn encrypt(&self, voter: u32, no: ProposalNo, chosen: &[&str]) -> EncryptedBallot;
+    fn encrypt(&self, voter: u32, no: ProposalNo, chosen: &[&str]) -> EncryptedBallot {
+        self.encrypt_as(&id(voter), no, chosen)
+    }
+    fn encrypt_as(&self, voter: &AgentId, no: ProposalNo, chosen: &[&str]) -> EncryptedBallot;
     fn cast_encrypted(
         &mut self,
         voter: u32,
@@ -211,13 +214,12 @@ impl SeatWorld for World {
         self.propose_with(extra)
     }
 
-    fn encrypt(&self, voter: u32, no: ProposalNo, chosen: &[&str]) -> EncryptedBallot {
+    fn encrypt_as(&self, voter: &AgentId, no: ProposalNo, chosen: &[&str]) -> EncryptedBallot {
         let record = self.view(no).record;
         let frozen = record.frozen.unwrap();
         let form = frozen.ballot_form().unwrap();
-        let voter = id(voter);
         let cluster = self.genesis.cluster_id();
-        let context = frozen.ballot_context(cluster, no, record.round, &voter);
+        let context = frozen.ballot_context(cluster, no, record.round, voter);
         let choices = form.options.iter();
         let choices: Vec<_> = choices
             .map(|option| chosen.contains(&option.as_str()))

@@ -25,7 +25,7 @@ const LISTS: [Table; 13] = [
     Table::Signers,
 ];
 
-fn rows(archive: &dyn Archive, table: Table, order: ScanOrder) -> Rows {
+pub fn rows(archive: &dyn Archive, table: Table, order: ScanOrder) -> Rows {
     let mut rows = Vec::new();
     let mut visit = |key: &[u8], value: &[u8]| {
         rows.push((key.to_vec(), value.to_vec()));
@@ -35,7 +35,7 @@ fn rows(archive: &dyn Archive, table: Table, order: ScanOrder) -> Rows {
     rows
 }
 
-fn events(tables: &Tables, reader: &ReadAccess, mut from: u64) -> Vec<Event> {
+pub fn events(tables: &Tables, reader: &ReadAccess, mut from: u64) -> Vec<Event> {
     let mut found = Vec::new();
     while from < query::core(tables).unwrap().events {
         let EventsPage::Page { events, next } = query::events_for(tables, reader, from, 7).unwrap()
@@ -106,7 +106,7 @@ pub fn check_index(tables: &Tables) {
 }
 
 /// Creates a space with two members, who have the keys `first` and the next one. Returns their ids.
-fn add_space(world: &mut World, first: u32, public: bool) -> [AgentId; 2] {
+pub fn add_space(world: &mut World, first: u32, public: bool) -> [AgentId; 2] {
     let space: Name = format!("s{first}").parse().unwrap();
     let create = acts::CreateSpace {
         space: space.clone(),
@@ -125,7 +125,7 @@ fn add_space(world: &mut World, first: u32, public: bool) -> [AgentId; 2] {
     })
 }
 
-fn propose(world: &mut World, author: &AgentId) -> ProposalNo {
+pub fn propose(world: &mut World, author: &AgentId) -> ProposalNo {
     let mut document =
         json!({"title": "T", "description": "D", "type": "decision", "content": {}, "open": true});
     if let Some(space) = author.space() {
@@ -137,7 +137,7 @@ fn propose(world: &mut World, author: &AgentId) -> ProposalNo {
 }
 
 /// Decides a proposal in each of these spaces. All ballots are in one log entry.
-fn decide(world: &mut World, spaces: &[(u32, [AgentId; 2])]) {
+pub fn decide(world: &mut World, spaces: &[(u32, [AgentId; 2])]) {
     let mut ballots = Vec::new();
     for (first, members) in spaces {
         let no = propose(world, &members[0]);

@@ -43,15 +43,14 @@ impl Ledger {
         self.erasures.next_order_at()
     }
 
-    /// Erases some texts of the first order that is due.
-    pub(crate) fn erase_due(&mut self, tx: &mut Transaction<'_>) -> Result<(), ArchiveError> {
-        let Some((no, mut order)) = self.erasures.due(tx.time) else {
-            return Ok(());
-        };
-        let mut progress = match &order.state {
-            ErasureState::Running(progress) => progress.clone(),
-            _ => ErasureProgress::default(),
-        };
+    /// Erases some texts of an order that is due.
+    pub(crate) fn erase_due(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        no: ErasureNo,
+        mut order: ErasureRecord,
+    ) -> Result<(), ArchiveError> {
+        let mut progress = order.progress();
         let before = order.texts;
         let is_complete = self.erase_some(tx, &mut order, &mut progress)?;
         if order.texts > before {
@@ -72,7 +71,7 @@ impl Ledger {
         Ok(())
     }
 
-    fn record_erasure(
+    pub(crate) fn record_erasure(
         &mut self,
         tx: &mut Transaction<'_>,
         no: ErasureNo,
@@ -147,10 +146,7 @@ impl Ledger {
         progress: &ErasureProgress,
         row_key: &[u8],
     ) -> Result<bool, ArchiveError> {
-        let agent = match &order.subject {
-            ErasureSubject::Agent(id, _) => Some(id),
-            ErasureSubject::Proposal(_) => None,
-        };
+        let agent = order.subject.agent();
         let mut is_complete = true;
         let erased = match progress.stage {
             ErasureStage::Reasons => {
@@ -213,7 +209,11 @@ impl Ledger {
     }
 
     /// Returns true if a proposal cannot be voted on again.
-    fn is_decided(&self, tx: &Transaction<'_>, no: ProposalNo) -> Result<bool, ArchiveError> {
+    pub(crate) fn is_decided(
+        &self,
+        tx: &Transaction<'_>,
+        no: ProposalNo,
+    ) -> Result<bool, ArchiveError> {
         let record = self.proposal_record(tx, no)?;
         let is_decided = |record: ProposalRecord| {
             !can_be_voted_on_again(record.status)
@@ -345,11 +345,7 @@ pub(crate) fn is_document_erased(
 
 /// The table, and the prefix of its keys, that has the texts of an order in a stage.
 fn rows_of(subject: &ErasureSubject, stage: ErasureStage) -> (Option<Table>, Vec<u8>) {
-    let proposal = match subject {
-        ErasureSubject::Agent(_, proposal) => *proposal,
-        ErasureSubject::Proposal(no) => Some(*no),
-    };
-    let prefix = proposal.map(key::proposal).unwrap_or_default();
+    let prefix = subject.proposal().map(key::proposal).unwrap_or_default();
     match (stage, subject) {
         (ErasureStage::Reasons, ErasureSubject::Agent(id, None)) => {
             (Some(Table::VotesByVoter), key::voter(id))
@@ -357,11 +353,11 @@ fn rows_of(subject: &ErasureSubject, stage: ErasureStage) -> (Option<Table>, Vec
         (ErasureStage::Reasons, ErasureSubject::Agent(id, Some(no))) => {
             (Some(Table::VotesByVoter), key::voter_proposal(id, *no))
         }
-        (ErasureStage::Reasons, ErasureSubject::Proposal(_)) => (Some(Table::Ballots), prefix),
+        (ErasureStage::Reasons, _) => (Some(Table::Ballots), prefix),
         (ErasureStage::Appeals, _) => (Some(Table::Appeals), prefix),
         (ErasureStage::Reports, _) => (Some(Table::Effectiveness), prefix),
         (ErasureStage::Document, ErasureSubject::Proposal(_)) => (Some(Table::Documents), prefix),
-        (ErasureStage::Document, ErasureSubject::Agent(..)) => (None, prefix),
+        (ErasureStage::Document, _) => (None, prefix),
         (ErasureStage::SearchOfOverrides | ErasureStage::Overrides, _) => {
             (Some(Table::Overrides), prefix)
         }

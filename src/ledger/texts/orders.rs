@@ -8,6 +8,7 @@ use crate::authority::permission::PermissionSubject;
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{ErasureRecord, ErasureState, ErasureSubject};
 use crate::refusals::answer::Receipt;
+use crate::refusals::deletion::DeletionFault;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
@@ -237,7 +238,7 @@ impl Operation for WithdrawErasure {
         let (mut order, space) = ledger.open_erasure(tx, caller.by, self.erasure)?;
         let about = match &order.subject {
             ErasureSubject::Agent(agent, _) => PermissionSubject::Agent(agent),
-            ErasureSubject::Proposal(_) => PermissionSubject::Space(space.as_ref()),
+            _ => PermissionSubject::Space(space.as_ref()),
         };
         Self::admit(ledger, tx, caller, about, Reason::WithdrawErasure)?;
         order.state = ErasureState::Withdrawn(tx.time);
@@ -323,10 +324,12 @@ impl Ledger {
         if let Some(space) = &space {
             tx.record_space(space);
         }
-        match order.is_open() {
-            true => Ok((order, space)),
-            false => Err(Refusal::invalid("erasure", Reason::ErasureEnded(no)).into()),
-        }
+        let reason = match order.state {
+            _ if order.is_deleting() => DeletionFault::Running(no).into(),
+            ErasureState::Waiting | ErasureState::Running(_) => return Ok((order, space)),
+            ErasureState::Done(_) | ErasureState::Withdrawn(_) => Reason::ErasureEnded(no),
+        };
+        Err(Refusal::invalid("erasure", reason).into())
     }
 
     /// Returns the space of the texts that an order erases, or `None` for `default`.
@@ -338,6 +341,8 @@ impl Ledger {
         Ok(match subject {
             ErasureSubject::Agent(id, _) => self.spaces.space_of(id).map(|space| space.id.clone()),
             ErasureSubject::Proposal(no) => tx.space_of(*no)?,
+            ErasureSubject::Ballots(old) => old.space.clone(),
+            ErasureSubject::Space(id) => Some(id.clone()),
         })
     }
 }

@@ -12,7 +12,7 @@ use crate::memory::state::erasures::{
 use crate::tables::archive::{Archive, ArchiveError, Change};
 use crate::tables::record::key;
 use crate::tables::transaction::Transaction;
-use crate::types::ids::{ErasureNo, LedgerTime, LogIndex};
+use crate::types::ids::{ErasureNo, LedgerTime, LogIndex, Ordinal};
 
 impl ErasureRecord {
     /// Returns true if the order was carried out, or if it has erased texts and nobody has stopped it.
@@ -21,6 +21,7 @@ impl ErasureRecord {
         match self.state {
             ErasureState::Done(_) => true,
             ErasureState::Withdrawn(_) => false,
+            _ if self.is_deleting() => true,
             ErasureState::Waiting | ErasureState::Running(_) => {
                 self.texts > 0 && self.suspended.is_none()
             }
@@ -32,11 +33,25 @@ impl ErasureRecord {
     }
 }
 
-/// Sorts orders by number. Of several states of one order, only the most advanced one stays.
-fn latest(orders: &[(ErasureNo, ErasureRecord)]) -> Vec<(ErasureNo, ErasureRecord)> {
+/// Sorts orders by number. Of several states of one order, only the most advanced one stays. The numbers after
+/// `last_closing` will be given to other closings, whose ballots are in no export, so no order keeps them.
+fn latest(
+    orders: &[(ErasureNo, ErasureRecord)],
+    last_closing: u64,
+) -> Vec<(ErasureNo, ErasureRecord)> {
     let mut orders = orders.to_vec();
+    for (_, order) in &mut orders {
+        if let ErasureSubject::Ballots(old) = &mut order.subject {
+            old.last = old.last.min(Ordinal(last_closing));
+        }
+    }
     orders.sort_by_key(|(no, order)| {
-        let progress = (!order.is_open(), order.suspended_until(), order.texts);
+        let progress = (
+            !order.is_open(),
+            order.is_deleting(),
+            order.suspended_until(),
+            order.texts,
+        );
         (*no, order.subject.clone(), Reverse(progress))
     });
     orders.dedup_by(|second, first| second.0 == first.0 && second.1.subject == first.1.subject);
@@ -55,7 +70,8 @@ fn known(
 
 impl Ledger {
     /// Adds those `orders` that were carried out after the snapshot `archive` was made. The next ticks carry them out
-    /// again, until [`Ledger::has_texts_to_erase`] returns false. The cluster must be at level 4.
+    /// again, until [`Ledger::has_texts_to_erase`] returns false. The cluster must be at level 4, and for deletions at
+    /// level 7. Returns the changes, and the orders that were added.
     ///
     /// # Errors
     /// Fails if the archive cannot be read.
@@ -63,10 +79,12 @@ impl Ledger {
         &mut self,
         archive: &dyn Archive,
         orders: &[(ErasureNo, ErasureRecord)],
-    ) -> Result<Vec<Change>, ArchiveError> {
+    ) -> Result<(Vec<Change>, Vec<ErasureRecord>), ArchiveError> {
         let mut tx = Transaction::new(archive, LogIndex(0), self.core.time);
-        for (no, order) in latest(orders) {
-            let has_ended = known(&tx, no, &order)?.is_some_and(|known| !known.is_open());
+        let mut repeated = Vec::new();
+        for (no, order) in latest(orders, self.core.closings) {
+            let has_ended = known(&tx, no, &order)?
+                .is_some_and(|known| !known.is_open() || known.is_deleting());
             if has_ended || !order.has_taken_effect() || !self.has_subject(&tx, &order.subject)? {
                 continue;
             }
@@ -81,9 +99,10 @@ impl Ledger {
                 last_index: LogIndex(0),
                 ..order
             };
-            self.store_restored(&mut tx, no, order)?;
+            self.store_restored(&mut tx, no, order.clone())?;
+            repeated.push(order);
         }
-        Ok(tx.finish().1)
+        Ok((tx.finish().1, repeated))
     }
 
     /// Adds or updates those `orders` that were given, suspended or withdrawn after the snapshot `archive` was made, and
@@ -99,12 +118,12 @@ impl Ledger {
     ) -> Result<(Vec<Change>, Vec<ErasureRecord>), ArchiveError> {
         let mut tx = Transaction::new(archive, LogIndex(0), self.core.time);
         let mut restored = Vec::new();
-        for (no, later) in latest(orders) {
+        for (no, later) in latest(orders, self.core.closings) {
             if later.has_taken_effect() || !self.has_subject(&tx, &later.subject)? {
                 continue;
             }
             let order = match known(&tx, no, &later)? {
-                Some(known) if !known.is_open() => continue,
+                Some(known) if !known.is_open() || known.is_deleting() => continue,
                 Some(known) if !later.is_open() => ErasureRecord {
                     state: later.state,
                     ..known
@@ -158,6 +177,14 @@ impl Ledger {
         match subject {
             ErasureSubject::Agent(id, _) => self.may_have_texts(tx, id),
             ErasureSubject::Proposal(no) => Ok(no.0 <= self.core.proposals),
+            ErasureSubject::Ballots(old) => {
+                let has_space = old
+                    .space
+                    .as_ref()
+                    .is_none_or(|id| self.spaces.get(id).is_some());
+                Ok(has_space && old.first <= old.last)
+            }
+            ErasureSubject::Space(id) => Ok(self.spaces.get(id).is_some()),
         }
     }
 

@@ -11,10 +11,10 @@ use crate::refusals::refusal::Refusal;
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{ClosedVoting, ClosingRecord, ProposalRecord, key};
-use crate::tables::transaction::{CommandResult, Transaction};
+use crate::tables::transaction::{CommandError, CommandResult, Transaction};
 use crate::texts::erasing::is_document_erased;
 use crate::texts::orders::ERASURE_DELAY_S;
-use crate::types::ids::{LedgerTime, Name, Ordinal};
+use crate::types::ids::{LedgerTime, Name, Ordinal, SpaceId};
 use crate::types::kinds::{Category, ErasureGround, Role};
 use crate::types::level::Level;
 use crate::types::principal::{AuthorizedGroup, Principal};
@@ -63,28 +63,12 @@ impl Operation for SetRetention {
             category,
             days,
         } = self;
-        let found = ledger.spaces.named(&name).map(|space| space.id.clone());
-        let is_known = found.is_some() || name.as_str() == DEFAULT_SPACE;
-        let about = match is_known {
-            true => PermissionSubject::Space(found.as_ref()),
-            false => PermissionSubject::Nothing,
-        };
-        Self::admit(ledger, tx, caller, about, Reason::SetRetention)?;
-        if !is_known {
-            return Err(unknown(&name).into());
-        }
-        if let Some(space) = &found {
-            tx.record_space(space);
-        }
+        let found = owned_space::<Self>(ledger, tx, caller, &name, Reason::SetRetention)?;
         let Some(days) = days else {
             ledger.erasures.end_rule(tx, found.as_ref(), category);
             return Ok(Receipt::Done);
         };
-        if days < DAYS_MIN {
-            let (found, least, most) = (days.into(), DAYS_MIN.into(), u64::from(u32::MAX));
-            let reason = Reason::Figure { found, least, most };
-            return Err(Refusal::invalid("days", reason).into());
-        }
+        check_days(days)?;
         let rule = RetentionRecord {
             space: found,
             category,
@@ -96,6 +80,41 @@ impl Operation for SetRetention {
         };
         ledger.erasures.keep_rule(tx, rule);
         Ok(Receipt::Done)
+    }
+}
+
+/// Returns the space with this name, or `None` for `default`. Fails unless the caller may carry out `O` in it.
+pub(crate) fn owned_space<O: Operation>(
+    ledger: &Ledger,
+    tx: &mut Transaction<'_>,
+    caller: Caller<'_>,
+    name: &Name,
+    refused: Reason,
+) -> Result<Option<SpaceId>, CommandError> {
+    let found = ledger.spaces.named(name).map(|space| space.id.clone());
+    let is_known = found.is_some() || name.as_str() == DEFAULT_SPACE;
+    let about = match is_known {
+        true => PermissionSubject::Space(found.as_ref()),
+        false => PermissionSubject::Nothing,
+    };
+    O::admit(ledger, tx, caller, about, refused)?;
+    if !is_known {
+        return Err(unknown(name).into());
+    }
+    if let Some(space) = &found {
+        tx.record_space(space);
+    }
+    Ok(found)
+}
+
+pub(crate) fn check_days(days: u32) -> Result<(), Refusal> {
+    let (found, least, most) = (days.into(), DAYS_MIN.into(), u64::from(u32::MAX));
+    match days < DAYS_MIN {
+        true => Err(Refusal::invalid(
+            "days",
+            Reason::Figure { found, least, most },
+        )),
+        false => Ok(()),
     }
 }
 

@@ -11,7 +11,7 @@ use aegis_probes::WatchedTask;
 use crate::chores::RegistrarChore;
 use crate::inviter::in_background;
 use crate::keys::replacement::REPLACEMENT_FOR;
-use crate::mail::mail_erasure::erased_at;
+use crate::mail::mail_erasure::ErasedAgents;
 use crate::refusal::JoinRefusal;
 use crate::server::RegistrarServer;
 
@@ -34,7 +34,7 @@ impl RegistrarServer {
     async fn forget_invitees(&self) -> Result<(), JoinRefusal> {
         self.queue
             .forget_claims(SystemTime::now() - REPLACEMENT_FOR)?;
-        let erased = erased_at(until_answered(|| self.client.erasures(None)).await?);
+        let erased = ErasedAgents::of(until_answered(|| self.client.erasures(None)).await?);
         let recorded = until_answered(|| self.client.invitations()).await?;
         let revoked = recorded.into_iter().filter(AgentInvitations::is_revoked);
         let revoked: BTreeSet<_> = revoked.map(|recorded| recorded.agent_id).collect();
@@ -42,7 +42,7 @@ impl RegistrarServer {
         // Until its link would have expired, a revoked invitation can be renewed.
         let forgotten = in_background(move || {
             invitees.forget(|id, invitee| {
-                erased.contains_key(id) || (revoked.contains(id) && invitee.has_expired())
+                erased.until(id).is_some() || (revoked.contains(id) && invitee.has_expired())
             })
         });
         Ok(forgotten.await?)

@@ -2,13 +2,13 @@
 //!
 //! No event says that a member was removed. So the registrar asks the cluster about one member after another.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use aegis_answers::erasures::{Erasure, ErasureStatus};
 use aegis_client::until_answered;
 use aegis_files::state::StateError;
-use aegis_ledger::AgentId;
+use aegis_ledger::{AgentId, SpaceId};
 use aegis_probes::WatchedTask;
 use tokio::time::sleep;
 
@@ -24,17 +24,42 @@ const MEMBER_PAUSE: Duration = Duration::from_millis(50);
 /// The pause between two searches for expired mails, which are left only if no notifier sends them.
 const OUTBOX_PAUSE: Duration = Duration::from_secs(3_600);
 
-/// The time at which all texts of each agent were last erased, in Unix seconds.
-pub(crate) fn erased_at(erasures: Vec<Erasure>) -> BTreeMap<AgentId, i64> {
-    let mut erased = BTreeMap::new();
-    for erasure in erasures {
-        let is_complete = erasure.status == ErasureStatus::Done && erasure.proposal_id.is_none();
-        if let (true, Some(agent), Some(at)) = (is_complete, erasure.agent_id, erasure.ended_at) {
-            let last = erased.entry(agent).or_insert(i64::MIN);
-            *last = at.timestamp().as_second().max(*last);
+/// The agents whose texts were all erased, and the spaces that were deleted.
+#[derive(Default)]
+pub(crate) struct ErasedAgents {
+    /// The time of each agent's last erasure, in Unix seconds.
+    agents: BTreeMap<AgentId, i64>,
+    spaces: BTreeSet<SpaceId>,
+}
+
+impl ErasedAgents {
+    pub(crate) fn of(erasures: Vec<Erasure>) -> Self {
+        let mut erased = Self::default();
+        for erasure in erasures
+            .into_iter()
+            .filter(|it| it.status == ErasureStatus::Done)
+        {
+            erased.spaces.extend(erasure.space_id);
+            if let (None, Some(agent), Some(at)) =
+                (erasure.proposal_id, erasure.agent_id, erasure.ended_at)
+            {
+                let last = erased.agents.entry(agent).or_insert(i64::MIN);
+                *last = at.timestamp().as_second().max(*last);
+            }
+        }
+        erased
+    }
+
+    /// Returns the time up to which nothing about an agent may be kept, in Unix seconds.
+    pub(crate) fn until(&self, agent: &AgentId) -> Option<i64> {
+        match agent
+            .space()
+            .is_some_and(|space| self.spaces.contains(&space))
+        {
+            true => Some(i64::MAX),
+            false => self.agents.get(agent).copied(),
         }
     }
-    erased
 }
 
 impl RegistrarServer {
@@ -73,13 +98,13 @@ impl RegistrarServer {
         if *checked_index == Some(index) {
             return Ok(());
         }
-        let erased = erased_at(until_answered(|| self.client.erasures(None)).await?);
+        let erased = ErasedAgents::of(until_answered(|| self.client.erasures(None)).await?);
         for space in spaces {
             for member in space.members()? {
                 // An agent that is not found keeps its address, since a token for another space finds nobody.
                 let agent = until_answered(|| self.registered(&member)).await?;
                 let removed = agent.filter(|agent| agent.is_gone()).map(|_| i64::MAX);
-                if let Some(until) = removed.or(erased.get(&member).copied()) {
+                if let Some(until) = removed.or(erased.until(&member)) {
                     self.mail.erase(&member, until)?;
                 }
                 sleep(MEMBER_PAUSE).await;
@@ -105,21 +130,29 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_a_finished_erasure_of_all_texts_of_an_agent_counts() {
+    fn only_a_finished_erasure_of_all_texts_of_an_agent_or_of_its_space_counts() {
         let erasure = |agent: &str, proposal: Value, status: &str, second: u8| {
             let time = format!("1970-01-01T00:00:0{second}Z");
             let erasure = json!({
                 "erasure_id": "erasure_1", "agent_id": agent, "proposal_id": proposal, "ground": "request",
                 "ordered_by": agent, "ordered_at": time, "due_at": time, "status": status, "ended_at": time, "texts": 0,
             });
-            from_value(erasure).unwrap()
+            from_value::<Erasure>(erasure).unwrap()
         };
-        let erased = erased_at(vec![
+        let of_space = Erasure {
+            agent_id: None,
+            space_id: Some("9f2c01d4e8a7b365".parse().unwrap()),
+            ..erasure("x", Value::Null, "done", 7)
+        };
+        let erased = ErasedAgents::of(vec![
+            of_space,
             erasure("ann", Value::Null, "done", 7),
             erasure("ann", Value::Null, "done", 3),
             erasure("bob", Value::Null, "withdrawn", 7),
             erasure("cy", json!("prop_1"), "done", 7),
         ]);
-        assert_eq!(erased, BTreeMap::from([("ann".parse().unwrap(), 7)]));
+        let until = ["ann", "bob", "cy", "9f2c01d4e8a7b365.dee"]
+            .map(|id| erased.until(&id.parse().unwrap()));
+        assert_eq!(until, [Some(7), None, None, Some(i64::MAX)]);
     }
 }

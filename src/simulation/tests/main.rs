@@ -6,6 +6,7 @@ mod autopilot;
 mod canaries;
 mod committee;
 mod deadlines;
+mod deletions;
 mod false_entries;
 mod false_members;
 mod false_times;

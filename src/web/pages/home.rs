@@ -1,8 +1,10 @@
 //! The first page: it lists the votes that wait for the reader, and recent decisions.
 
 use aegis_answers::proposals;
+use aegis_answers::spaces;
 use aegis_answers::votes::{self, OpenVote};
 use aegis_answers::{Time, results};
+use aegis_ledger::Level;
 use aegis_ledger::{Approval, Principal, ProposalNo, ProposalType, Status};
 use askama::Template;
 use futures::future::try_join_all;
@@ -33,6 +35,8 @@ const SOON: SignedDuration = SignedDuration::from_hours(24);
 struct HomePage {
     shell: Shell,
     heading: String,
+    /// The earliest time at which the reader's space is deleted.
+    deletion: Option<Moment>,
     /// Whether there are more open votes than the page shows.
     has_more: bool,
     /// Votes and approvals that wait for the reader. Without a known reader, all open votes.
@@ -77,6 +81,19 @@ async fn decided(api: &dyn Api, shell: &Shell) -> Result<Vec<ProposalRow>, ApiEr
     // Another round may be open.
     proposals.retain(|proposal| proposal.state.outcome.is_some());
     ProposalRow::read_all(api, proposals).await
+}
+
+async fn deletion(api: &dyn Api, shell: &Shell) -> Result<Option<Moment>, ApiError> {
+    let Some(space) = shell.space().filter(|_| shell.level >= Level::Seven) else {
+        return Ok(None);
+    };
+    let space = read_if_visible(api, spaces::READ.of(&space.name).stale()).await?;
+    let order = space.and_then(|space| space.deletion);
+    Ok(order.map(|it| {
+        it.due_at
+            .max(it.suspended_until.unwrap_or(it.due_at))
+            .into()
+    }))
 }
 
 /// The open votes of the reader's space that are not among `own`.
@@ -138,6 +155,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
     let task = |open| task(open, voter.is_some(), &names, now);
     let page = HomePage {
         live: Live::every(SELDOM),
+        deletion: deletion(api, &shell).await?,
         heading,
         has_more,
         tasks: tasks.into_iter().map(task).collect(),

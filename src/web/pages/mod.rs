@@ -10,6 +10,7 @@ mod cluster;
 mod count;
 mod decisions;
 mod drafts;
+mod export;
 mod follow_up;
 mod home;
 mod joining;
@@ -67,7 +68,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         ("drafts", _) | ("minutes", Some(minutes::BUNDLES)) => MenuPlace::Decisions,
         (id, Some("questions")) if is_proposal(id) => MenuPlace::Decisions,
         _ if members::serves(request.path) => MenuPlace::Members,
-        ("look", None) => MenuPlace::Members,
+        ("look" | "export" | export::FILE, None) => MenuPlace::Members,
         ("cluster", None) => MenuPlace::Cluster,
         ("join" | "keys" | "propose", None) => MenuPlace::Elsewhere,
         ("recover" | "mail", None) | ("keys", Some("code")) => MenuPlace::Elsewhere,
@@ -108,6 +109,8 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         }
         (MenuPlace::ForYou, ..) => home::page(api, shell.clone()).await,
         (MenuPlace::Members, "look", _) => look::page(api, shell.clone(), &request).await,
+        (MenuPlace::Members, "export", _) => Ok(export::page(shell.clone())),
+        (MenuPlace::Members, export::FILE, _) => export::file(api, shell.clone()).await,
         (MenuPlace::Members, ..) => members::respond(api, shell.clone(), &request).await,
         (MenuPlace::Elsewhere, "join" | "recover", _) => Ok(joining::join(shell.clone(), &request)),
         (MenuPlace::Elsewhere, "mail", _) => Ok(mail::page(shell.clone(), &request)),
@@ -177,7 +180,7 @@ fn is_proposal(id: &str) -> bool {
 async fn about_proposal(api: &dyn Api, mut shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
     shell.visit(api, proposal.core.space.as_ref()).await?;
-    if proposal.r#type == ProposalType::Approval {
+    if proposal.r#type == ProposalType::Approval && proposal.state.ballots_deleted.is_none() {
         return approval::page(api, shell, proposal).await;
     }
     match &proposal.state.outcome {
@@ -206,6 +209,7 @@ fn problem(shell: Shell, error: &ApiError) -> HtmlPage {
             "If a link brought you here, open it in the browser in which you joined.".to_owned(),
             false,
         ),
+        410 => (410, "This was deleted", sentence(&error.detail), false),
         502..=504 => (
             503,
             "The cluster cannot answer now",

@@ -36,6 +36,7 @@ pub(super) struct Proof {
     is_certified: bool,
     /// Whether the answers were still hidden when the page was made.
     is_hidden: bool,
+    has_ballots: bool,
     bundle: Target<Raw>,
 }
 
@@ -97,6 +98,7 @@ impl Proof {
             },
             is_certified: state.certified,
             is_hidden: state.hidden,
+            has_ballots: state.ballots_deleted.is_none(),
             bundle: results::BUNDLE.of(id),
         })
     }

@@ -5,6 +5,7 @@
 
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::votes::{self, VoteEntry};
+use aegis_crypto::Digest;
 use aegis_explain::OptionLabels;
 use aegis_explain::results::{body_count, percent};
 use aegis_ledger::{Method, Ppb};
@@ -15,6 +16,7 @@ use super::answer::answer;
 use super::live::{Live, SELDOM};
 use super::text::shortened;
 use crate::api::{Api, ApiError, read, read_if_known, read_if_visible};
+use crate::moment::Moment;
 use crate::numbers::Figures;
 use crate::page::HtmlPage;
 use crate::people::{Names, Person, linked};
@@ -43,6 +45,8 @@ pub(super) struct Voters {
     pub(super) absent: Vec<Person>,
     /// Whether the electorate is too large to list those who have not voted.
     pub(super) links_to_absent: bool,
+    /// The time at which the ballots were deleted, and the digest of the export that has them.
+    deleted: Option<(Moment, Digest)>,
 }
 
 /// A template escapes its own values.
@@ -61,6 +65,9 @@ impl Voters {
     /// Reads the beginning of the lists of a proposal whose voting has opened.
     pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
         let mut voters = Self::empty(proposal);
+        if voters.deleted.is_some() {
+            return Ok(voters);
+        }
         let next = voters.add_votes(api, proposal, LISTED_MAX, None).await?;
         voters.has_more_votes = next.is_some();
         for reason in voters.votes.iter_mut().flat_map(|vote| &mut vote.reason) {
@@ -76,15 +83,20 @@ impl Voters {
     }
 
     fn empty(proposal: &Proposal) -> Self {
+        let deleted = proposal.state.ballots_deleted.as_ref();
         Self {
             id: proposal.proposal_id.to_string(),
             is_open: proposal.takes_ballots(),
+            deleted: deleted.map(|it| (it.deleted_at.into(), it.export)),
             ..Self::default()
         }
     }
 
     const fn is_empty(&self) -> bool {
-        self.votes.is_empty() && self.delegated.is_empty() && self.absent.is_empty()
+        self.deleted.is_none()
+            && self.votes.is_empty()
+            && self.delegated.is_empty()
+            && self.absent.is_empty()
     }
 
     /// Reads a page of the votes, unless they are hidden or secret. Returns the cursor of the next page.
@@ -237,7 +249,7 @@ pub(super) async fn page(
     let cursor = request.parameter("cursor");
     let lists_votes = !request.path.ends_with("/not-voted");
     let next = match lists_votes {
-        _ if proposal.state.electorate_size.is_none() => None,
+        _ if proposal.state.electorate_size.is_none() || voters.deleted.is_some() => None,
         true => {
             voters
                 .add_votes(api, &proposal, PEOPLE_PER_PAGE, cursor)

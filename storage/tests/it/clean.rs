@@ -1,9 +1,10 @@
 //! Removing deleted data from the files.
 
-use std::fs;
 use std::path::Path;
+use std::process::Command;
 
-use aegis_ledger::Table;
+use aegis_crypto::Digest;
+use aegis_ledger::{RowRange, Table};
 use aegis_storage::CleanError;
 use bytes::Bytes;
 
@@ -11,22 +12,60 @@ use crate::support::*;
 
 /// Returns the files below a folder that contain a text.
 fn files_with(dir: &Path, text: &str) -> Vec<String> {
-    let mut found = Vec::new();
-    for entry in fs::read_dir(dir).unwrap() {
-        let path = entry.unwrap().path();
-        if path.is_dir() {
-            found.extend(files_with(&path, text));
-        } else {
-            let bytes = fs::read(&path).unwrap_or_default();
-            if bytes
-                .windows(text.len())
-                .any(|part| part == text.as_bytes())
-            {
-                found.push(path.display().to_string());
-            }
-        }
+    let found = Command::new("grep")
+        .args(["-rlF", text])
+        .arg(dir)
+        .env("LC_ALL", "C")
+        .output();
+    let names = String::from_utf8(found.unwrap().stdout).unwrap();
+    names.lines().map(str::to_owned).collect()
+}
+
+fn all_rows() -> [RowRange; 2] {
+    [Table::Texts, Table::Events].map(|table| RowRange::under(table, &[]))
+}
+
+#[test]
+fn a_cleaning_rewrites_only_the_files_with_the_erased_keys() {
+    let mut folder = DataFolder::new();
+    folder.options.memtable_bytes = 4 << 20;
+    let store = folder.open();
+    append(&store, records(0..1));
+    let (canary, key) = ("the canary 9f27c1", 10_u64.to_be_bytes());
+    // The values cannot be compressed, so the canary stays readable in its file.
+    let noise: Vec<_> = (0..2_048_u64)
+        .flat_map(|it| *Digest::of(it.to_be_bytes()).as_bytes())
+        .collect();
+    for number in 0..2_000_u64 {
+        let mut value = noise.clone();
+        value.extend(canary.bytes().filter(|_| number == 10));
+        store
+            .commit_state(
+                &[put(Table::Ballots, &number.to_be_bytes(), &value)],
+                &applied(0),
+            )
+            .unwrap();
     }
-    found
+    store.clean(0, &[]).unwrap();
+    let before = folder.db_files("sst");
+    assert_eq!(files_with(&folder.path(), canary).len(), 1);
+
+    let changes = [
+        delete(Table::Ballots, &key),
+        put(Table::Ballots, &2_000_u64.to_be_bytes(), b"new"),
+    ];
+    store.commit_state(&changes, &applied(0)).unwrap();
+    store
+        .clean(0, &[RowRange::under(Table::Ballots, &key)])
+        .unwrap();
+    assert_eq!(files_with(&folder.path(), canary), Vec::<String>::new());
+    let after = folder.db_files("sst");
+    let kept = before.iter().filter(|file| after.contains(file)).count();
+    assert!(
+        kept * 2 > before.len(),
+        "{kept} of {} files were kept",
+        before.len()
+    );
 }
 
 #[test]
@@ -50,12 +89,12 @@ fn a_deleted_text_is_in_no_file_after_the_cleaning() {
     store.commit_state(&deleted, &applied(11)).unwrap();
     store.purge(11, Bytes::from_static(b"log id 11")).unwrap();
     save_vote(&store, "vote");
-    let busy = store.clean(11).unwrap_err();
+    let busy = store.clean(11, &all_rows()).unwrap_err();
     assert!(matches!(busy, CleanError::ReadInProgress), "{busy}");
     assert!(!files_with(&folder.path(), canary).is_empty());
     drop(reader);
 
-    store.clean(11).unwrap();
+    store.clean(11, &all_rows()).unwrap();
     assert_eq!(files_with(&folder.path(), canary), Vec::<String>::new());
     assert_eq!(read_all(&store), records(12..20));
     drop(store);
@@ -70,12 +109,12 @@ fn an_overwritten_event_is_in_no_file_after_the_cleaning() {
     append(&store, records(0..2));
     let event = [put(Table::Events, b"key", canary.as_bytes())];
     store.commit_state(&event, &applied(0)).unwrap();
-    store.clean(0).unwrap();
+    store.clean(0, &all_rows()).unwrap();
     assert!(!files_with(&folder.path(), canary).is_empty());
 
     let erased = [put(Table::Events, b"key", b"(erased)")];
     store.commit_state(&erased, &applied(1)).unwrap();
-    store.clean(1).unwrap();
+    store.clean(1, &all_rows()).unwrap();
     assert_eq!(files_with(&folder.path(), canary), Vec::<String>::new());
 }
 
@@ -123,7 +162,7 @@ fn a_cleaning_that_would_go_below_the_floor_rewrites_nothing() {
     let files = folder.db_files("sst");
     assert_eq!(store.space_awaited_by_cleaning(), None);
 
-    let Err(CleanError::NoSpace { needed, .. }) = store.clean(0) else {
+    let Err(CleanError::NoSpace { needed, .. }) = store.clean(0, &all_rows()) else {
         panic!("the cleaning ignored the floor");
     };
     assert!(needed > floor + (1 << 20), "{needed}");

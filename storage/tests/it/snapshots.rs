@@ -92,7 +92,7 @@ fn sizes_beside(table: Table) -> (u8, [u64; 3]) {
     let ballots = (0..4_000_u32).map(|number| ballot(number.to_be_bytes()));
     let changes = Vec::from_iter(ballots.chain([put(table, b"", b"")]));
     store.commit_state(&changes, &applied(9)).unwrap();
-    store.clean(0).unwrap();
+    store.clean(0, &[]).unwrap();
     let (path, bytes, info) = saved(&folder, &store);
     let other = DataFolder::new();
     let installed = other.open();

@@ -3,9 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufWriter, Write as _};
 
+use aegis_answers::export::{
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, GENESIS,
+    MEMBERS, Manifest, PROPOSALS, RECORD, VOTES, follow_ups, of_proposal, proof_name,
+};
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
-use aegis_answers::{Page, Target, agents, comments, governance, votes};
+use aegis_answers::{Page, Target, agents, governance, votes};
 use aegis_client::committee_keys::committee_changes;
 use aegis_client::download::Download;
 use aegis_client::{Client, ClientError};
@@ -17,10 +21,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 
-use super::folder::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, ExportFolder, GENESIS, Manifest,
-    PROPOSALS, of_closing, of_proposal,
-};
+use super::folder::ExportFolder;
 use super::proofs::{ExportTrust, certified, check_listed, invalid};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
@@ -39,6 +40,10 @@ pub(super) struct ExportCounts {
     pub(super) unproven: u64,
     /// The proposals whose texts the folder has, although the cluster has erased them.
     pub(super) erased_since: u64,
+    /// The proposals whose ballots neither the cluster nor the folder has.
+    pub(super) without_ballots: u64,
+    /// The files that the node does not give to this caller.
+    pub(super) forbidden: u64,
 }
 
 pub(super) struct Exporter<'e> {
@@ -117,11 +122,11 @@ impl<'e> Exporter<'e> {
             next = cursor.map(Some);
         }
         self.counts.members = self
-            .save_list(agents::LIST.target().largest_pages(), "members.jsonl")
+            .save_list(agents::LIST.target().largest_pages(), MEMBERS)
             .await?;
         self.save_list(
             governance::DELEGATIONS.target().largest_pages(),
-            "delegations.jsonl",
+            DELEGATIONS,
         )
         .await?;
         self.save_checkpoint().await?;
@@ -154,7 +159,9 @@ impl<'e> Exporter<'e> {
                     is_listed
                 }
                 Err(error) => match error.refusal() {
-                    Some("erased") => self.save_certificate(listed, round, &certificate).await?,
+                    Some("erased" | "withheld") => {
+                        self.save_certificate(listed, round, &certificate).await?
+                    }
                     Some("not_certified") => false,
                     _ => return Err(error.into()),
                 },
@@ -203,20 +210,17 @@ impl<'e> Exporter<'e> {
     async fn save_proposal(&mut self, proposal: &Proposal, text: &RawValue) -> Result<(), Failure> {
         let no: ProposalNo = *proposal.proposal_id;
         let file = |name: &str| of_proposal(no, name);
-        let (record, text) = (file("proposal.json"), format!("{text}\n"));
+        let (record, text) = (file(RECORD), format!("{text}\n"));
         self.folder.create(&file(""))?;
         self.counts.proposals += 1;
-        let document = file("document.json");
-        let is_erased_since =
-            !self.save_document(proposal, &document).await? && self.folder.has(&document);
-        self.counts.erased_since += u64::from(is_erased_since);
-        if is_erased_since {
-            return Ok(());
-        }
-        // A bundle has the ballots. Until a round has one, they are saved as the node lists them.
-        let (listed_votes, is_open) = (file("votes.jsonl"), proposal.status == Status::Voting);
-        if self.bundled.contains(&(no, proposal.state.round)) {
+        // A bundle has the ballots. Until each round has one, they are saved as the node lists them.
+        let (listed_votes, is_open) = (file(VOTES), proposal.status == Status::Voting);
+        let is_bundled = |round| self.bundled.contains(&(no, round));
+        let last_round = proposal.state.round;
+        if is_bundled(last_round) && (1..last_round).all(is_bundled) {
             self.folder.remove(&listed_votes)?;
+        } else if proposal.state.ballots_deleted.is_some() {
+            self.counts.without_ballots += u64::from(!self.folder.has(&listed_votes));
         } else if is_open
             || !self.folder.contains(&record, &text)
             || !self.folder.has(&listed_votes)
@@ -224,12 +228,22 @@ impl<'e> Exporter<'e> {
             self.save_list(votes::OF_PROPOSAL.of(no).with("limit", PAGE), &listed_votes)
                 .await?;
         }
-        self.save_if_there(governance::APPEAL.of(no), &file("appeal.json"))
-            .await?;
-        self.save_if_there(governance::EFFECTIVENESS.of(no), &file("report.json"))
-            .await?;
-        self.save_if_there(comments::THREAD.of(no), &file("comments.json"))
-            .await?;
+        let document = file(DOCUMENT);
+        if !self.save_document(proposal, &document).await? && self.folder.has(&document) {
+            self.counts.erased_since += 1;
+            return Ok(());
+        }
+        for (name, target) in follow_ups(no) {
+            match existing(self.client.fetch(&target).await) {
+                Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 403) => {
+                    self.counts.forbidden += 1
+                }
+                Ok(Some(answer)) => self
+                    .folder
+                    .write(&name, &String::from_utf8_lossy(&answer.body))?,
+                absent => drop(absent?),
+            }
+        }
         self.folder.write(&record, &text)
     }
 
@@ -273,15 +287,6 @@ impl<'e> Exporter<'e> {
             .write(CHECKPOINT, &String::from_utf8_lossy(&note))
     }
 
-    async fn save_if_there<A>(&self, target: Target<A>, name: &str) -> Result<(), Failure> {
-        match existing(self.client.fetch(&target).await)? {
-            Some(answer) => self
-                .folder
-                .write(name, &String::from_utf8_lossy(&answer.body)),
-            None => Ok(()),
-        }
-    }
-
     /// Saves the items of a list as the node sends them, one on each line. Returns their number.
     async fn save_list<P: Page + DeserializeOwned>(
         &self,
@@ -308,16 +313,10 @@ impl<'e> Exporter<'e> {
     }
 }
 
-fn proof_name(listed: &Decision, end: &str) -> String {
-    of_closing(*listed.proposal_id, listed.ordinal, listed.index) + end
-}
-
-/// Returns `None` if the node has no such thing, or does not give it to this caller.
+/// Returns `None` if the node has no such thing.
 fn existing<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError> {
     match answer {
-        Err(ClientError::Refused(problem)) if matches!(problem.status, 401 | 403 | 404 | 410) => {
-            Ok(None)
-        }
+        Err(ClientError::Refused(problem)) if matches!(problem.status, 404 | 410) => Ok(None),
         answer => answer.map(Some),
     }
 }

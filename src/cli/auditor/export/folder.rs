@@ -1,89 +1,17 @@
-//! The folder of an export, and the manifest with the digests of its files. docs/formats/export.md describes both.
+//! Reads and writes the folder of an export.
 
-use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::{self, BufReader};
 use std::path::{Path, PathBuf};
 
+use aegis_answers::export::{ExportHead, HEAD, MANIFEST, Manifest, VERSION};
 use aegis_client::trusted;
-use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_ledger::{Name, ProposalNo, SpaceId};
 use serde::de::DeserializeOwned;
-use serde::{Deserialize, Serialize};
 
 use crate::file_digest::sha256_of;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-
-pub(crate) const VERSION: &str = "1";
-pub(crate) const MANIFEST: &str = "SHA256SUMS";
-pub(crate) const HEAD: &str = "export.json";
-pub(crate) const GENESIS: &str = "genesis.json";
-pub(crate) const COMMITTEES: &str = "committees.jsonl";
-pub(crate) const CHECKPOINT: &str = "checkpoint";
-pub(crate) const DECISIONS: &str = "decisions.jsonl";
-pub(crate) const PROPOSALS: &str = "proposals";
-/// The ends of the names of a closing's proofs.
-pub(crate) const BUNDLE: &str = ".bundle.json";
-pub(crate) const CERTIFICATE: &str = ".certificate.json";
-
-/// The content of [`HEAD`].
-#[derive(Serialize, Deserialize)]
-pub(crate) struct ExportHead {
-    pub(crate) version: String,
-    pub(crate) cluster_id: Digest,
-    pub(crate) space: Name,
-    /// `None` for `default`.
-    pub(crate) space_id: Option<SpaceId>,
-}
-
-/// The digests of files, by their paths in the folder.
-#[derive(Default, PartialEq, Eq)]
-pub(crate) struct Manifest(pub(crate) BTreeMap<String, Digest>);
-
-impl Manifest {
-    /// The text, in the format of `sha256sum`.
-    pub(crate) fn text(&self) -> String {
-        let lines = self.0.iter();
-        lines
-            .map(|(name, digest)| format!("{digest}  {name}\n"))
-            .collect()
-    }
-
-    /// Accepts only the text that [`Self::text`] writes.
-    fn parse(text: &str) -> Option<Self> {
-        let entry = |line: &str| {
-            let (digest, name) = line.split_once("  ")?;
-            Some((name.to_owned(), digest.parse().ok()?))
-        };
-        let manifest = Self(text.lines().map(entry).collect::<Option<_>>()?);
-        (manifest.text() == text).then_some(manifest)
-    }
-
-    /// Describes the first file in which `found` differs from this manifest.
-    pub(crate) fn difference(&self, found: &Self) -> Option<String> {
-        let mut names = self.0.keys().chain(found.0.keys());
-        let name = names.find(|name| self.0.get(*name) != found.0.get(*name))?;
-        let fault = match (self.0.contains_key(name), found.0.contains_key(name)) {
-            (true, true) => "was changed",
-            (true, false) => "is missing",
-            (false, _) => "is not in the manifest",
-        };
-        Some(format!("{} {fault}", plain(name)))
-    }
-}
-
-/// Returns the path of a proposal's file in the folder.
-pub(crate) fn of_proposal(proposal: ProposalNo, file: &str) -> String {
-    format!("{PROPOSALS}/{proposal}/{file}")
-}
-
-/// Returns the path of a closing's proof, without the end of its name. After a restore, an ordinal can be used again,
-/// but not with the same log index.
-pub(crate) fn of_closing(proposal: ProposalNo, ordinal: u64, index: u64) -> String {
-    of_proposal(proposal, &format!("{ordinal}-{index}"))
-}
 
 #[derive(Clone, Copy)]
 pub(crate) struct ExportFolder<'p>(pub(crate) &'p Path);
@@ -204,25 +132,4 @@ impl ExportFolder<'_> {
 
 fn unreadable(path: &Path) -> impl FnOnce(io::Error) -> Failure {
     Failure::context(format!("cannot read {}", path.display()))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn every_changed_byte_of_a_manifest_is_noticed() {
-        let files =
-            ["a.json", "proposals/prop_1/b.json"].map(|name| (name.to_owned(), Digest::of(name)));
-        let manifest = Manifest(files.into());
-        let text = manifest.text();
-        assert!(Manifest::parse(&text).is_some_and(|it| it.difference(&manifest).is_none()));
-        for (at, byte) in (0..text.len()).flat_map(|at| (0..=u8::MAX).map(move |byte| (at, byte))) {
-            let mut changed = text.clone().into_bytes();
-            changed[at] = byte;
-            let parsed = Manifest::parse(&String::from_utf8_lossy(&changed));
-            let is_accepted = parsed.is_some_and(|it| it.difference(&manifest).is_none());
-            assert_eq!(is_accepted, changed == text.as_bytes(), "{at} {byte}");
-        }
-    }
 }

@@ -6,6 +6,7 @@ pub(crate) mod proofs;
 
 use std::path::PathBuf;
 
+use aegis_answers::export::{ExportHead, HEAD, MANIFEST, Manifest, VERSION};
 use aegis_client::{Client, trusted};
 use aegis_crypto::Digest;
 use aegis_ledger::{DEFAULT_SPACE, Name};
@@ -15,22 +16,22 @@ use serde_json::json;
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
 use download::Exporter;
-use folder::{ExportFolder, ExportHead, HEAD, MANIFEST, Manifest, VERSION};
+use folder::ExportFolder;
 use proofs::ExportTrust;
 
 #[derive(Debug, Args)]
 pub(crate) struct ExportArgs {
     /// The space's name
-    name: Name,
-    /// The folder. If it has an earlier or unfinished export of the space, only what is new is downloaded
+    pub(crate) name: Name,
+    /// The folder of the export
     #[arg(long, value_name = "FOLDER")]
-    dir: PathBuf,
+    pub(crate) dir: PathBuf,
     /// The genesis document, from someone you trust; by default that of the node
     #[arg(long, value_name = "FILE")]
     genesis: Option<PathBuf>,
     /// Only if administrators have appointed a committee: the file with which they did it; can be repeated
     #[arg(long, value_name = "FILE")]
-    accept_founding: Vec<PathBuf>,
+    pub(crate) accept_founding: Vec<PathBuf>,
 }
 
 pub(crate) async fn run(
@@ -59,6 +60,18 @@ pub(crate) async fn run(
             "decisions without a certificate: {unproven}. For them, the export has only the node's word"
         ))?;
     }
+    if counts.forbidden > 0 {
+        let forbidden = counts.forbidden;
+        context.console.warn(format_args!(
+            "files that you may not read, such as comments: {forbidden}. With a member's token, the export has them too"
+        ))?;
+    }
+    if counts.without_ballots > 0 {
+        let count = counts.without_ballots;
+        context.console.warn(format_args!(
+            "decisions whose ballots the cluster has deleted: {count}. Only an earlier export has them, so keep that"
+        ))?;
+    }
     if counts.erased_since > 0 {
         let erased = counts.erased_since;
         context.console.warn(format_args!(
@@ -82,7 +95,7 @@ pub(crate) async fn run(
     ))
 }
 
-async fn trust(client: &Client, args: &ExportArgs) -> Result<ExportTrust, Failure> {
+pub(crate) async fn trust(client: &Client, args: &ExportArgs) -> Result<ExportTrust, Failure> {
     let genesis = client.genesis().await?;
     if let Some(path) = &args.genesis
         && trusted::cluster_of(path)? != genesis.cluster_id()

@@ -4,6 +4,10 @@ use std::collections::BTreeMap;
 use std::fmt::Display;
 use std::path::{Path, PathBuf};
 
+use aegis_answers::export::{
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DOCUMENT, MANIFEST, Manifest,
+    of_closing, of_proposal,
+};
 use aegis_answers::results::Decision;
 use aegis_client::trusted;
 use aegis_crypto::Digest;
@@ -13,11 +17,9 @@ use serde::Serialize;
 
 use super::check_checkpoint;
 use super::checks::PrintedChecks;
-use crate::auditor::export::folder::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, ExportFolder, MANIFEST, Manifest,
-    of_closing, of_proposal,
-};
+use crate::auditor::export::folder::ExportFolder;
 use crate::auditor::export::proofs::{ExportTrust, certified, check_listed, invalid};
+use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Serialize)]
@@ -47,6 +49,22 @@ pub(super) fn verify(
         Err(failure) if failure.exit() == Exit::Negative => Err(printed.fail(failure)),
         Err(failure) => Err(failure),
     }
+}
+
+/// Verifies an export without printing the checks, and returns its digest.
+pub(crate) fn verified_digest(
+    console: &mut Console,
+    folder: ExportFolder<'_>,
+    genesis: Genesis,
+    foundings: &[PathBuf],
+) -> Result<Digest, Failure> {
+    Ok(check(
+        &mut PrintedChecks::silent(console),
+        folder,
+        genesis,
+        foundings,
+    )?
+    .digest)
 }
 
 fn check(
@@ -108,7 +126,7 @@ fn check(
     for (count, what) in [
         (
             only_certified,
-            "erased decisions, whose outcome is certified, but not their text or space",
+            "erased decisions and those without ballots, whose outcome is certified, but not their count or space",
         ),
         (
             unproven,
@@ -174,7 +192,7 @@ fn check_proofs(
         if closing != of_closing(statement.proposal, statement.ordinal.0, statement.index.0) {
             return Err(invalid(&path, "proves another decision than its name says"));
         }
-        let document = of_proposal(statement.proposal, "document.json");
+        let document = of_proposal(statement.proposal, DOCUMENT);
         if manifest
             .0
             .get(&document)

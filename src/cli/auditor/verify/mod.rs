@@ -6,7 +6,7 @@
 
 mod certificate;
 mod checks;
-mod export;
+pub(crate) mod export;
 mod fork;
 mod recount;
 #[cfg(test)]

@@ -5,7 +5,7 @@ use aegis_answers::erasures::{
 };
 use aegis_client::Client;
 use aegis_explain::time::local;
-use aegis_ledger::{ErasureNo, Status};
+use aegis_ledger::{DEFAULT_SPACE, ErasureNo, SpaceId, Status};
 
 use crate::connection::context::{Context, show_list};
 use crate::terminal::console::plain;
@@ -32,13 +32,24 @@ fn waits_for(proposal: &UndecidedProposal) -> String {
 }
 
 fn subject(erasure: &Erasure) -> String {
+    if let Some(space) = &erasure.space_id {
+        return format!("the whole space {space}");
+    }
+    if let Some(ballots) = &erasure.ballots {
+        let space = ballots
+            .space
+            .as_ref()
+            .map_or(DEFAULT_SPACE, SpaceId::as_str);
+        let (first, last) = (ballots.first_closing, ballots.last_closing);
+        return format!("the ballots of closings {first} to {last} in the space {space}");
+    }
     let agent = erasure.agent_id.as_ref().map(ToString::to_string);
     let proposal = erasure.proposal_id.as_ref().map(ToString::to_string);
     let subjects: Vec<_> = agent.into_iter().chain(proposal).collect();
     subjects.join(" on ")
 }
 
-fn state(erasure: &Erasure) -> String {
+pub(crate) fn state(erasure: &Erasure) -> String {
     let status = plain(&erasure.status.to_string());
     match (erasure.ended_at, erasure.suspended_until) {
         (Some(ended), _) => format!("{status} {}", local(ended.timestamp())),
@@ -49,6 +60,20 @@ fn state(erasure: &Erasure) -> String {
 
 /// Says what an erasure waits for, which texts it leaves, and how to erase those.
 fn remains(receipt: &ErasureReceipt) -> Vec<String> {
+    if let Some(ballots) = &receipt.erasure.ballots {
+        let stays = "stays    proposals, results and certificates; the ballots of cancelled hidden votes, of approvals that can \
+                     be used, and of decisions with an effect on the ledger";
+        return vec![format!("export   {}", ballots.export), stays.to_owned()];
+    }
+    if receipt.erasure.space_id.is_some() {
+        let waits = receipt
+            .obstacle
+            .iter()
+            .map(|obstacle| format!("waits    {}", plain(obstacle)));
+        return waits
+            .chain(["stays    the ids and keys of the members, and the certificates".to_owned()])
+            .collect();
+    }
     let mut lines: Vec<_> = receipt.waits_for.iter().map(waits_for).collect();
     lines.extend(receipt.waits_for_signer.iter().map(|name| {
         format!("waits    until the signer {name}, which this proposal defines, has ended: aegis signer end {name}")
@@ -105,8 +130,14 @@ pub(super) async fn show(
 
 fn describe(receipt: &ErasureReceipt) -> String {
     let erasure = &receipt.erasure;
+    let is_deletion = erasure.ballots.is_some() || erasure.space_id.is_some();
+    let (does, items) = if is_deletion {
+        ("deletes", "ballots")
+    } else {
+        ("texts of", "texts")
+    };
     let mut text = format!(
-        "{}: texts of {}\nstate    {}\nerased   {} texts\nordered  by {}, ground: {}",
+        "{}: {does} {}\nstate    {}\nerased   {} {items}\nordered  by {}, ground: {}",
         erasure.erasure_id,
         subject(erasure),
         state(erasure),
@@ -119,7 +150,8 @@ fn describe(receipt: &ErasureReceipt) -> String {
             text.push_str(&format!("\n{line}"));
         }
     }
-    if erasure.ended_at.is_some() && erasure.texts > 0 {
+    let is_space_gone = erasure.space_id.is_some() && erasure.status == ErasureStatus::Done;
+    if erasure.ended_at.is_some() && (erasure.texts > 0 || is_space_gone) {
         for node in &receipt.nodes {
             let state = match node.clean_since {
                 Some(at) => format!(
@@ -130,9 +162,14 @@ fn describe(receipt: &ErasureReceipt) -> String {
             };
             text.push_str(&format!("\n{}: {state}", plain(&node.name)));
         }
-        text.push_str(
-            "\nVotes, signatures and the audit log stay. Backups, sent messages and copies of others are not erased.",
-        );
+        let kept = if is_deletion {
+            "The audit log stays"
+        } else {
+            "Votes, signatures and the audit log stay"
+        };
+        text.push_str(&format!(
+            "\n{kept}. Backups, sent messages and copies of others are not erased."
+        ));
     }
     text
 }

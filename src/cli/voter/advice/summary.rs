@@ -104,6 +104,8 @@ impl ReasonSummary {
 fn withheld(proposal: &Proposal) -> Option<&'static str> {
     if proposal.state.hidden || proposal.state.secret {
         Some("The reasons are not summarised, since the answers are hidden.")
+    } else if proposal.state.ballots_deleted.is_some() {
+        Some("The reasons were deleted with the ballots.")
     } else if proposal.options.is_some() {
         Some("Reasons are summarised only for votes with two sides.")
     } else if proposal.state.voting_opened_at.is_none() {

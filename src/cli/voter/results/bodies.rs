@@ -24,7 +24,9 @@ pub(super) async fn fetch(
     }
     let votes = match client.votes_of_bodies(results.proposal_id).await {
         // Older nodes do not have this route.
-        Err(error) if error.refusal() == Some("not_found") => return Ok(Vec::new()),
+        Err(error) if matches!(error.refusal(), Some("not_found" | "ballots_deleted")) => {
+            return Ok(Vec::new());
+        }
         page => page?.value.votes,
     };
     let named = stream::iter(votes)

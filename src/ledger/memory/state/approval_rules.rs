@@ -95,6 +95,20 @@ impl ApprovalRules {
         rules.find(|rule| rule.ended_at.is_none() && rule.names(group))
     }
 
+    /// Deletes all versions of a space's rules.
+    pub(crate) fn delete_all(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        space: &SpaceId,
+    ) -> Result<(), ArchiveError> {
+        let prefix = key::of_space(Some(space));
+        for row_key in tx.rows(Table::ApprovalRules, &prefix, &prefix)?.into_keys() {
+            tx.delete(Table::ApprovalRules, row_key);
+        }
+        self.0.remove(&Some(space.clone()));
+        Ok(())
+    }
+
     /// Stores a new version of a rule, or the same version with its end.
     pub(crate) fn keep(&mut self, tx: &mut Transaction<'_>, record: ApprovalRuleRecord) {
         let row_key = key::approval_rule(record.space.as_ref(), &record.rule, record.version);

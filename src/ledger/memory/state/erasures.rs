@@ -2,10 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
+use super::ballot_rules::BallotRules;
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{Record, key};
+use crate::tables::record::{Record, SpaceDeletion, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, ErasureNo, LedgerTime, LogIndex, Ordinal, ProposalNo, SpaceId};
@@ -15,7 +17,7 @@ use crate::types::principal::Principal;
 /// The placeholder for an erased text.
 pub const ERASED: &str = "(erased)";
 
-/// An order to erase texts.
+/// An order to erase texts, or to delete ballots or a space.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ErasureRecord {
     pub subject: ErasureSubject,
@@ -27,7 +29,7 @@ pub struct ErasureRecord {
     /// The time until which the order is suspended, and who suspended it.
     pub suspended: Option<(LedgerTime, Principal)>,
     pub state: ErasureState,
-    /// The number of texts that were erased.
+    /// The number of texts that were erased, or of ballots that were deleted.
     pub texts: u64,
     /// The last log entry that erased a text of this order.
     pub last_index: LogIndex,
@@ -40,14 +42,45 @@ pub enum ErasureSubject {
     Agent(AgentId, Option<ProposalNo>),
     /// All texts of a proposal, including its document.
     Proposal(ProposalNo),
+    /// Known from level 7 on.
+    Ballots(OldBallots),
+    /// A space with all that it has. Known from level 7 on.
+    Space(SpaceId),
+}
+
+/// The ballots of those decisions of a space whose last closing is in a range.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct OldBallots {
+    /// The space, or `None` for `default`.
+    pub space: Option<SpaceId>,
+    pub first: Ordinal,
+    pub last: Ordinal,
+    /// The digest of the export that has the ballots.
+    pub export: Digest,
 }
 
 impl ErasureSubject {
+    /// Returns true if the order deletes more than texts.
+    #[must_use]
+    pub const fn is_deletion(&self) -> bool {
+        matches!(self, Self::Ballots(_) | Self::Space(_))
+    }
+
+    /// The only proposal whose texts are erased.
+    #[must_use]
+    pub const fn proposal(&self) -> Option<ProposalNo> {
+        match self {
+            Self::Agent(_, Some(no)) | Self::Proposal(no) => Some(*no),
+            _ => None,
+        }
+    }
+
     /// The agent whose texts are erased.
-    pub(crate) const fn agent(&self) -> Option<&AgentId> {
+    #[must_use]
+    pub const fn agent(&self) -> Option<&AgentId> {
         match self {
             Self::Agent(id, _) => Some(id),
-            Self::Proposal(_) => None,
+            _ => None,
         }
     }
 }
@@ -66,7 +99,7 @@ pub enum ErasureState {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ErasureProgress {
     pub stage: ErasureStage,
-    /// The last key that was handled in this stage.
+    /// The last key that was handled in this stage. A deletion has no stages, and stores its own position here.
     pub after: Vec<u8>,
     /// The number of proposals whose texts have to stay for now, because the decision is not final.
     pub undecided: u32,
@@ -94,6 +127,18 @@ impl ErasureRecord {
     #[must_use]
     pub const fn is_open(&self) -> bool {
         matches!(self.state, ErasureState::Waiting | ErasureState::Running(_))
+    }
+
+    /// Returns true while ballots or a space are being deleted. Nothing can stop that.
+    pub(crate) const fn is_deleting(&self) -> bool {
+        self.subject.is_deletion() && matches!(self.state, ErasureState::Running(_))
+    }
+
+    pub(crate) fn progress(&self) -> ErasureProgress {
+        match &self.state {
+            ErasureState::Running(progress) => progress.clone(),
+            _ => ErasureProgress::default(),
+        }
     }
 
     /// The time at which the next texts can be erased.
@@ -166,6 +211,7 @@ pub(crate) struct Erasures {
     /// The last log entry that erased texts.
     last_index: LogIndex,
     rules: BTreeMap<(Option<SpaceId>, Category), RetentionRecord>,
+    pub(crate) ballot_rules: BallotRules,
     pub(crate) moved: Option<MovedReasons>,
 }
 
@@ -173,6 +219,7 @@ impl Erasures {
     pub(crate) fn read(archive: &dyn Archive) -> Result<Self, ArchiveError> {
         let mut all = Self {
             moved: MovedReasons::read(archive, &[])?,
+            ballot_rules: BallotRules::read(archive)?,
             ..Self::default()
         };
         ErasureRecord::each(archive, &[], None, |row_key, record| {
@@ -208,6 +255,29 @@ impl Erasures {
         self.by_subject.get(subject).copied()
     }
 
+    pub(crate) fn open(&self) -> impl Iterator<Item = (ErasureNo, &ErasureRecord)> {
+        self.open.iter().map(|(no, order)| (*no, order))
+    }
+
+    /// Returns the ballots of a space that open orders delete, sorted by their first closing.
+    pub(crate) fn open_for_ballots(&self, space: &Option<SpaceId>) -> Vec<OldBallots> {
+        let (first, last, export) = (Ordinal(0), Ordinal(0), Digest::ZERO);
+        let lowest = ErasureSubject::Ballots(OldBallots {
+            space: space.clone(),
+            first,
+            last,
+            export,
+        });
+        let subjects = self
+            .by_subject
+            .range(lowest..)
+            .map_while(|(subject, _)| match subject {
+                ErasureSubject::Ballots(old) if old.space == *space => Some(old.clone()),
+                _ => None,
+            });
+        subjects.collect()
+    }
+
     /// Updates the open orders after one was read or changed.
     fn index(&mut self, no: ErasureNo, order: ErasureRecord) {
         if let Some(before) = self.open.remove(&no) {
@@ -231,6 +301,14 @@ impl Erasures {
     /// Stores a changed order.
     pub(crate) fn keep(&mut self, tx: &mut Transaction<'_>, no: ErasureNo, order: ErasureRecord) {
         tx.put(key::number(no.0), &order);
+        if let ErasureSubject::Space(space) = &order.subject {
+            let row_key = key::of_space(Some(space));
+            if !matches!(order.state, ErasureState::Withdrawn(_)) {
+                tx.put(row_key, &SpaceDeletion(no));
+            } else if self.open_for(&order.subject) == Some(no) {
+                tx.delete(Table::SpaceDeletions, row_key);
+            }
+        }
         self.count(&order);
         self.last = self.last.max(no);
         self.index(no, order);
@@ -251,7 +329,10 @@ impl Erasures {
     /// The time at which the next order is due, or the next rule applies.
     pub(crate) fn next_at(&self) -> Option<LedgerTime> {
         let rules = self.rules.values().map(|rule| rule.next_at);
-        rules.chain(self.next_order_at()).min()
+        rules
+            .chain(self.ballot_rules.next_at())
+            .chain(self.next_order_at())
+            .min()
     }
 
     /// Returns a rule that applies now.

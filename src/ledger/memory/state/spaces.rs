@@ -8,6 +8,7 @@ use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{Record, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
+use crate::types::codec;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, SpaceId};
 use crate::types::kinds::Category;
 
@@ -42,11 +43,58 @@ pub struct SpaceRecord {
     pub day: u64,
     /// The number of ballots on that day.
     pub ballots: u32,
+    /// Whether the record only marks a deleted space.
+    #[serde(skip)]
+    pub is_deleted: bool,
+}
+
+impl SpaceRecord {
+    /// Returns an empty private space without limits.
+    pub(crate) fn new(id: SpaceId, name: Name, created_at: LedgerTime) -> Self {
+        Self {
+            id,
+            name,
+            is_public: false,
+            created_at,
+            quota: Quota::default(),
+            policies: BTreeMap::new(),
+            members: 0,
+            bytes: 0,
+            day: 0,
+            ballots: 0,
+            is_deleted: false,
+        }
+    }
+}
+
+#[derive(Serialize, Deserialize)]
+enum StoredSpace<S> {
+    V1(S),
+    /// Known from level 7 on.
+    Deleted(S),
 }
 
 impl Record for SpaceRecord {
     const TABLE: Table = Table::Spaces;
     const NAME: &'static str = "space";
+
+    fn encode(&self) -> Vec<u8> {
+        let stored = match self.is_deleted {
+            true => StoredSpace::Deleted(self),
+            false => StoredSpace::V1(self),
+        };
+        codec::encode(&stored, self.usual_bytes())
+    }
+
+    fn decode(bytes: &[u8]) -> Result<Self, ArchiveError> {
+        Ok(match codec::decode(bytes, Self::NAME)? {
+            StoredSpace::V1(space) => space,
+            StoredSpace::Deleted(space) => Self {
+                is_deleted: true,
+                ..space
+            },
+        })
+    }
 }
 
 /// The space of a proposal. Proposals of the space `default` have no such record.
@@ -107,8 +155,27 @@ impl Spaces {
         self.0.is_empty()
     }
 
-    pub(crate) fn len(&self) -> usize {
-        self.0.len()
+    /// The spaces without the markers of deleted ones.
+    pub(crate) fn present(&self) -> impl Iterator<Item = &SpaceRecord> {
+        self.0.values().filter(|space| !space.is_deleted)
+    }
+
+    pub(crate) fn is_deleted(&self, id: Option<&SpaceId>) -> bool {
+        id.and_then(|id| self.get(id))
+            .is_some_and(|space| space.is_deleted)
+    }
+
+    /// Replaces the record of a space with a marker, which has only its id.
+    pub(crate) fn mark_as_deleted(&mut self, tx: &mut Transaction<'_>, id: &SpaceId) {
+        let marker = SpaceRecord {
+            is_deleted: true,
+            ..SpaceRecord::new(
+                id.clone(),
+                "deleted".parse().expect("`deleted` is a name"),
+                tx.time,
+            )
+        };
+        self.keep(tx, marker);
     }
 
     pub(crate) fn get(&self, id: &SpaceId) -> Option<&SpaceRecord> {
@@ -116,7 +183,7 @@ impl Spaces {
     }
 
     pub(crate) fn named(&self, name: &Name) -> Option<&SpaceRecord> {
-        self.0.values().find(|space| space.name == *name)
+        self.present().find(|space| space.name == *name)
     }
 
     /// Returns the space of an agent, which is the prefix of its id.

@@ -10,7 +10,7 @@ use crate::documents::approvals::Approval;
 use crate::documents::document::{Document, Electorate};
 use crate::documents::settings::{NamedRule, ProposalSettings};
 use crate::tables::archive::{Archive, ArchiveError};
-use crate::tables::record::{AgentSummary, ProposalRecord, key};
+use crate::tables::record::{AgentSummary, DeletedBallots, ProposalRecord, key};
 use crate::tables::transaction::Transaction;
 use crate::types::choice::Choice;
 use crate::types::ids::{AgentId, LedgerTime, Name, ProposalNo, VoteId};
@@ -75,6 +75,8 @@ pub struct ApprovalView {
     pub signer: Option<Name>,
     /// The committee's certificate, once it exists.
     pub certificate: Option<String>,
+    /// If this is set, the lists of agents are empty.
+    pub deleted_ballots: Option<DeletedBallots>,
 }
 
 impl ApprovalView {
@@ -98,7 +100,7 @@ pub fn approval(
     let Some(view) = proposal(archive, no)? else {
         return Ok(None);
     };
-    let record = view.record;
+    let (record, deleted_ballots) = (view.record, view.deleted_ballots);
     if record.kind != ProposalType::Approval {
         return Ok(None);
     }
@@ -115,10 +117,12 @@ pub fn approval(
         ProposalSettings::read(document.settings.as_deref(), Level::LATEST).unwrap_or_default();
     let mut last_ballots = BTreeMap::new();
     let mut sides: BTreeMap<AgentId, Option<Choice>> = match document.electorate {
-        Some(Electorate::Agents(asked)) => asked.into_iter().map(|id| (id, None)).collect(),
+        Some(Electorate::Agents(asked)) if deleted_ballots.is_none() => {
+            asked.into_iter().map(|id| (id, None)).collect()
+        }
         _ => BTreeMap::new(),
     };
-    let mut after = Some(record.earlier_ballots);
+    let mut after = deleted_ballots.is_none().then_some(record.earlier_ballots);
     while after.is_some() {
         let page = ballots(archive, no, after, ITEMS_PER_READ)?;
         for (vote, ballot) in page.items {
@@ -160,6 +164,7 @@ pub fn approval(
         rule: checked.and_then(|settings| settings.rule),
         use_until: settings.use_until,
         certificate,
+        deleted_ballots,
         need: frozen.map_or(0, |frozen| frozen.quorum_required),
         approved_by: who(&|side| side == Some(Choice::For)),
         lapsed,

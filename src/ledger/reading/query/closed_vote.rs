@@ -51,7 +51,7 @@ impl CountResult {
 }
 
 impl ClosedVote {
-    /// Returns `None` if voting has not ended, if the answers are hidden, and if the proposal was halted, cancelled or
+    /// Returns `None` if voting has not ended, if the answers are hidden or deleted, and if the proposal was halted, cancelled or
     /// decided by an arbiter.
     pub fn read(
         archive: &dyn Archive,
@@ -69,6 +69,9 @@ impl ClosedVote {
             return Ok(None);
         };
         let no = record.no;
+        if super::deleted_ballots(archive, no)?.is_some() {
+            return Ok(None);
+        }
         let missing = |what: &str| ArchiveError {
             reason: format!("{no} was voted on and has no {what}"),
         };

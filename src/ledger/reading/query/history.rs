@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{agents, ballots, closing, closings, conduct, core, electorate, round, rounds};
+use super::{
+    agents, ballots, closing, closings, conduct, core, deleted_ballots, electorate, round, rounds,
+};
 use crate::analysis::{ClusterTotals, ElectorVote, Ending, Health, History, RollCall, Side};
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{
@@ -17,7 +19,8 @@ pub const HISTORY_BALLOTS_MAX: u64 = 1_000_000;
 /// The number of closings and ballots that are read at once.
 const ITEMS_PER_READ: usize = 1_000;
 
-/// Returns the roll calls of the newest proposals that were voted on, at most `count`.
+/// Returns the roll calls of the newest proposals that were voted on, at most `count`. It leaves out those whose
+/// ballots were deleted.
 pub fn history(archive: &dyn Archive, count: usize) -> Result<History, ArchiveError> {
     let (mut history, mut seen, mut read) = (History::default(), BTreeSet::new(), 0_u64);
     let mut before = None;
@@ -32,11 +35,13 @@ pub fn history(archive: &dyn Archive, count: usize) -> Result<History, ArchiveEr
                 continue;
             };
             seen.insert(closing.proposal);
-            read = read.saturating_add(closing.ballots);
-            let call = roll_call(archive, &closing, ending)?;
-            history.add(call).map_err(|error| ArchiveError {
-                reason: error.to_string(),
-            })?;
+            if deleted_ballots(archive, closing.proposal)?.is_none() {
+                read = read.saturating_add(closing.ballots);
+                let call = roll_call(archive, &closing, ending)?;
+                history.add(call).map_err(|error| ArchiveError {
+                    reason: error.to_string(),
+                })?;
+            }
             if seen.len() >= count || read >= HISTORY_BALLOTS_MAX {
                 return Ok(history);
             }

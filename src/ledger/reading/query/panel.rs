@@ -13,7 +13,7 @@ use std::sync::Arc;
 
 use aegis_crypto::{Digest, Hasher};
 
-use super::{HISTORY_BALLOTS_MAX, closings, core, electorate};
+use super::{HISTORY_BALLOTS_MAX, closings, core, deleted_ballots, electorate};
 use crate::analysis::{Ending, History, Panel, PanelCriteria, SidesTaken};
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{Answered, AnswersRecord};
@@ -139,19 +139,22 @@ impl FrequentVoters {
     }
 }
 
-/// Returns the newest final decisions, at most `count`, and the number of their ballots.
+/// Returns those of the newest `count` final decisions that still have their ballots, and the number of these.
 fn newest(archive: &dyn Archive, count: usize) -> Result<(Vec<ProposalNo>, u64), ArchiveError> {
     let (mut decisions, mut ballots, mut seen) = (Vec::new(), 0_u64, BTreeSet::new());
-    let mut before = None;
+    let (mut before, mut found) = (None, 0_usize);
     loop {
         let page = closings(archive, before, ITEMS_PER_READ)?;
         for (_, closing) in page.items {
             let is_last = seen.insert(closing.proposal);
             if is_last && !closing.followed && Ending::of(closing.outcome).is_some() {
-                decisions.push(closing.proposal);
-                ballots = ballots.saturating_add(closing.ballots);
+                found = found.saturating_add(1);
+                if deleted_ballots(archive, closing.proposal)?.is_none() {
+                    decisions.push(closing.proposal);
+                    ballots = ballots.saturating_add(closing.ballots);
+                }
             }
-            if decisions.len() >= count || ballots >= BALLOTS_MAX {
+            if found >= count || ballots >= BALLOTS_MAX {
                 return Ok((decisions, ballots));
             }
         }

@@ -21,7 +21,7 @@ pub fn spaces(
     let rows = Rows::under(Table::Spaces, &[], after.map(key::space).as_deref());
     rows.page(archive, limit, |_, value| {
         let space = SpaceRecord::decode(value)?;
-        Ok((space.id.clone(), Some(space)))
+        Ok((space.id.clone(), (!space.is_deleted).then_some(space)))
     })
 }
 
@@ -56,8 +56,7 @@ pub fn undecided(archive: &dyn Archive) -> Result<BTreeMap<SpaceId, u32>, Archiv
     Ok(undecided)
 }
 
-/// A cache of the spaces' names and ids. Spaces are never removed, so the cache is filled again only after a space was
-/// created or renamed.
+/// A cache of the spaces' names and ids. It is filled again only after a space was created, renamed or deleted.
 #[derive(Default)]
 pub struct SpaceNames(Mutex<CachedNames>);
 
@@ -81,7 +80,7 @@ impl SpaceNames {
         if known.names_given < names_given {
             let mut ids = BTreeMap::new();
             SpaceRecord::each(archive, &[], None, |_, space| {
-                ids.insert(space.name, space.id);
+                ids.extend((!space.is_deleted).then_some((space.name, space.id)));
                 Ok(())
             })?;
             *known = CachedNames { ids, names_given };
@@ -103,7 +102,7 @@ impl SpaceNames {
             Some(id) => SpaceRecord::read(archive, &key::space(&id))?,
             None => None,
         };
-        Ok(space.filter(|space| space.name == *name))
+        Ok(space.filter(|space| space.name == *name && !space.is_deleted))
     }
 
     // The cached data are always complete, so a poisoned lock can still be used.

@@ -6,7 +6,7 @@ use super::Record;
 use crate::tables::archive::ArchiveError;
 use crate::tables::table::Table;
 use crate::types::codec;
-use crate::types::event::Event;
+use crate::types::event::{Event, EventPosition};
 
 /// One or more consecutive events. The key is the number of the last one. New variants are appended.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -14,6 +14,9 @@ pub enum EventRecord {
     One(Event),
     /// Votes of one log entry. Known from level 6 on.
     Votes(Vec<Event>),
+    /// The place of the oldest event, if that was deleted. Without it, the history would seem to begin later. Known from
+    /// level 7 on.
+    Deleted(EventPosition),
 }
 
 impl EventRecord {
@@ -21,6 +24,15 @@ impl EventRecord {
         match self {
             Self::One(event) => vec![event],
             Self::Votes(events) => events,
+            Self::Deleted(_) => Vec::new(),
+        }
+    }
+
+    pub(crate) fn first_position(&self) -> Option<EventPosition> {
+        match self {
+            Self::One(event) => Some(event.position),
+            Self::Votes(events) => events.first().map(|event| event.position),
+            Self::Deleted(position) => Some(*position),
         }
     }
 }

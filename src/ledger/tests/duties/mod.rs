@@ -14,6 +14,7 @@ use aegis_testkit::samples::{played, sample, status_for};
 use aegis_testkit::scene::*;
 use aegis_testkit::*;
 
+use crate::deleted_ballots::check_erased_rows;
 use stories::{hidden_votes, stories, wait_for_decisions};
 
 const WEEK_S: u64 = 7 * 86_400;
@@ -104,8 +105,10 @@ fn erase_proposals(mut world: World) -> World {
         let erase = acts::EraseProposal { proposal, ground };
         world.act(Principal::Administrator, erase.into()).ok();
     }
+    let before = world.tables.clone();
     wait_for_erasures(&mut world);
     wait_for_erasures(&mut world);
+    check_erased_rows(&before, &world.tables);
     world
 }
 
@@ -151,6 +154,66 @@ fn erasures_remove_texts_as_declared() {
         wrong,
         ["Proposals keeps a text after changes of the cluster"]
     );
+}
+
+#[test]
+fn deleting_a_space_leaves_no_text_after_any_operation() {
+    let mut wrong = Vec::new();
+    // The new committee certifies nothing here.
+    for played in played()
+        .into_iter()
+        .filter(|it| it.operation.kind != "found_committee")
+    {
+        let (kind, mut scene) = (played.operation.kind, played.after);
+        let agents = [OPERATOR, ITSELF].map(|n| scene.id(scene.place, n));
+        let space = query::space_of_agent(&scene.world.tables, &agents[0])
+            .unwrap()
+            .unwrap();
+        for agent in agents {
+            scene
+                .world
+                .act(
+                    Principal::Administrator,
+                    acts::DismissOperator { agent }.into(),
+                )
+                .ok();
+        }
+        let delete = acts::DeleteSpace { space: space.name };
+        assert_eq!(
+            scene
+                .world
+                .act(Principal::Administrator, delete.into())
+                .is_ok(),
+            kind != "delete_space",
+            "{kind}"
+        );
+        let (spaces, mut world) = (BTreeSet::from([space.id]), scene.world);
+        wait_for_erasures(&mut world);
+        world.restart();
+        crate::space_index::check_index(&world.tables);
+        let others = WithoutSpaces {
+            archive: &world.tables,
+            owners: &world.tables,
+            spaces: &spaces,
+        };
+        let of_space = |table: &Table| -> Vec<_> {
+            let foreign = rows(&others, *table);
+            rows(&world.tables, *table)
+                .into_iter()
+                .filter(|row| !foreign.contains(row))
+                .collect()
+        };
+        for table in Table::ALL
+            .iter()
+            .filter(|table| **table != Table::SpaceIndex)
+        {
+            let (left, is_kept) = (of_space(table), crate::deleted_spaces::KEPT.contains(table));
+            if left.iter().any(|row| !is_kept || is_marked(row)) {
+                wrong.push(format!("{table:?} after {kind}"));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
 #[test]

@@ -30,6 +30,7 @@ pub fn stories() -> Vec<Story> {
         ("a full subtree of the audit log", full_subtree()),
         ("delegations that do not count", uncounted_delegations()),
         ("a large electorate", large_electorate()),
+        ("deleted ballots", deleted_ballots()),
         ("a logo", logo()),
         ("a token", token()),
         ("a body", body()),
@@ -105,6 +106,31 @@ fn approve(world: &mut World, no: ProposalNo) {
         }
     }
     world.certify_waiting();
+}
+
+fn deleted_ballots() -> World {
+    let mut world = cluster(Level::LATEST, 0);
+    let no = propose(&mut world, &json!({}));
+    approve(&mut world, no);
+    let space: Name = DEFAULT_SPACE.parse().unwrap();
+    administer(
+        &mut world,
+        acts::SetBallotRetention {
+            space: space.clone(),
+            days: Some(7),
+        },
+    );
+    administer(
+        &mut world,
+        acts::RecordExport {
+            space,
+            digest: Digest::ZERO,
+            last_closing: 1,
+        },
+    );
+    wait_for_decisions(&mut world);
+    wait_for_decisions(&mut world);
+    world
 }
 
 fn large_electorate() -> World {

@@ -8,8 +8,9 @@
 use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
 use aegis_ledger::{
-    Act, Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, Ledger, LedgerTime,
-    Level, LogIndex, OrderSeqRecord, Principal, Record as _, query,
+    Act, Archive, Change, Command, DEFAULT_SPACE, Entry, ErasureNo, ErasureRecord, ErasureSubject,
+    Genesis, Ledger, LedgerTime, Level, LogIndex, OrderSeqRecord, Principal, Record as _,
+    SpaceRecord, key, query,
 };
 use aegis_raft::{Overlay, PendingChanges};
 use anyhow::{Context as _, Result, ensure};
@@ -156,8 +157,17 @@ impl Amendment<'_> {
         if self.erased.is_empty() {
             return Ok(Vec::new());
         }
+        let has_deletions = self
+            .erased
+            .iter()
+            .any(|(_, order)| order.subject.is_deletion());
+        let needed = if has_deletions {
+            Level::Seven
+        } else {
+            Level::Four
+        };
         ensure!(
-            self.known >= Level::Four,
+            self.known >= needed,
             "there are orders to erase texts, but these nodes support only level {}: remove `cluster.level_max`",
             self.known
         );
@@ -179,8 +189,8 @@ impl Amendment<'_> {
             pending.extend(applied.changes);
             anyhow::Ok(())
         };
-        if ledger.core().level < Level::Four {
-            apply(ledger, pending, Command::RaiseLevel { to: Level::Four })?;
+        if ledger.core().level < needed {
+            apply(ledger, pending, Command::RaiseLevel { to: needed })?;
         }
         while ledger.has_texts_to_erase() {
             apply(ledger, pending, Command::Tick)?;
@@ -189,8 +199,12 @@ impl Amendment<'_> {
             base: archive,
             pending,
         };
-        let changes = ledger.repeat_erasures(&overlay, self.erased)?;
-        let repeated = changes.len();
+        let (changes, repeated) = ledger.repeat_erasures(&overlay, self.erased)?;
+        let mut lines = describe_deletions(&overlay, &repeated, "")?;
+        let repeated = repeated
+            .iter()
+            .filter(|order| !order.subject.is_deletion())
+            .count();
         pending.extend(changes);
         while ledger.has_texts_to_erase() {
             apply(ledger, pending, Command::Tick)?;
@@ -200,10 +214,17 @@ impl Amendment<'_> {
             pending,
         };
         let (changes, orders) = ledger.restore_pending_erasures(&overlay, self.erased)?;
+        let (deletions, orders): (Vec<_>, Vec<_>) =
+            orders.into_iter().partition(|it| it.subject.is_deletion());
+        lines.extend(describe_deletions(
+            &overlay,
+            &deletions,
+            ", in seven days at the earliest",
+        )?);
         pending.extend(changes);
         let waiting = orders.iter().filter(|order| order.is_open()).count();
         let withdrawn = orders.len() - waiting;
-        let lines = [
+        let of_texts = [
             (
                 repeated,
                 format!("the texts of {repeated} orders to erase texts"),
@@ -217,8 +238,9 @@ impl Amendment<'_> {
                 format!("{withdrawn} orders to erase texts that were withdrawn"),
             ),
         ];
-        let lines = lines.into_iter().filter(|(count, _)| *count > 0);
-        Ok(lines.map(|(_, line)| line).collect())
+        let of_texts = of_texts.into_iter().filter(|(count, _)| *count > 0);
+        lines.extend(of_texts.map(|(_, line)| line));
+        Ok(lines)
     }
 
     /// Creates an entry in the administrator's name, signed if the cluster requires it.
@@ -249,4 +271,33 @@ impl Amendment<'_> {
             command,
         })
     }
+}
+
+/// Names each order that deletes ballots or a space, since the operator may not know of it. `when` ends each line.
+fn describe_deletions(
+    archive: &dyn Archive,
+    orders: &[ErasureRecord],
+    when: &str,
+) -> Result<Vec<String>> {
+    let mut lines = Vec::new();
+    for order in orders {
+        let (what, space) = match &order.subject {
+            ErasureSubject::Ballots(old) => (
+                format!("the ballots up to closing {} of ", old.last),
+                old.space.as_ref(),
+            ),
+            ErasureSubject::Space(space) => (String::new(), Some(space)),
+            ErasureSubject::Agent(..) | ErasureSubject::Proposal(_) => continue,
+        };
+        let space = space
+            .map(|id| SpaceRecord::read(archive, &key::space(id)))
+            .transpose()?
+            .flatten();
+        let name = space.map_or_else(|| DEFAULT_SPACE.to_owned(), |space| space.name.to_string());
+        lines.push(match order.is_open() {
+            true => format!("{what}the space {name}, by deletion{when}"),
+            false => format!("the order to delete {what}the space {name}, which was withdrawn"),
+        });
+    }
+    Ok(lines)
 }

@@ -6,11 +6,12 @@ use std::fs::File;
 use std::io::{BufRead as _, BufReader, ErrorKind};
 use std::path::Path;
 
+use aegis_answers::erasures::OrderedBallots;
 use aegis_ledger::{
-    AgentId, ErasureGround, ErasureNo, ErasureRecord, ErasureState, ErasureSubject, LedgerTime,
-    LogIndex, Principal,
+    AgentId, ErasureGround, ErasureNo, ErasureProgress, ErasureRecord, ErasureState,
+    ErasureSubject, LedgerTime, LogIndex, Principal, SpaceId,
 };
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result};
 use jiff::Timestamp;
 use serde::Deserialize;
 
@@ -20,6 +21,8 @@ struct ErasureLine {
     erasure_id: String,
     agent_id: Option<AgentId>,
     proposal_id: Option<String>,
+    ballots: Option<OrderedBallots>,
+    space_id: Option<SpaceId>,
     ground: String,
     ordered_by: String,
     ordered_at: Timestamp,
@@ -59,12 +62,17 @@ fn parse(line: &str) -> Result<(ErasureNo, ErasureRecord)> {
     let subject = match (line.agent_id, proposal) {
         (Some(agent), proposal) => ErasureSubject::Agent(agent, proposal),
         (None, Some(proposal)) => ErasureSubject::Proposal(proposal),
-        (None, None) => bail!("it names neither an agent nor a proposal"),
+        (None, None) => {
+            let ballots = line.ballots.map(|it| ErasureSubject::Ballots(it.into()));
+            let deleted = ballots.or(line.space_id.map(ErasureSubject::Space));
+            deleted.context("it names neither an agent, a proposal, ballots nor a space")?
+        }
     };
     let mut grounds = ErasureGround::ALL.into_iter();
     let ground = grounds.find(|ground| ground.as_str() == line.ground);
     let at = ledger_time(line.ordered_at)?;
     let suspended = line.suspended_until.map(ledger_time).transpose()?;
+    let is_deletion = subject.is_deletion();
     let order = ErasureRecord {
         subject,
         ground: ground.unwrap_or_default(),
@@ -75,6 +83,7 @@ fn parse(line: &str) -> Result<(ErasureNo, ErasureRecord)> {
         state: match line.status.as_str() {
             "done" => ErasureState::Done(at),
             "withdrawn" => ErasureState::Withdrawn(at),
+            "erasing" if is_deletion => ErasureState::Running(ErasureProgress::default()),
             _ => ErasureState::Waiting,
         },
         texts: line.texts,

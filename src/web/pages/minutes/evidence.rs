@@ -4,14 +4,13 @@ use std::io::{Cursor, Write as _};
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{results, votes};
-use aegis_crypto::{Certificate, Digest};
-use aegis_ledger::Statement;
+use aegis_crypto::Digest;
 use askama::Template;
 use askama::filters::HtmlSafe;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use crate::api::{Api, ApiError, read_if_visible};
+use crate::api::{Api, ApiError, read_if_visible, statement_in};
 use crate::page::HtmlPage;
 use crate::pages::voters::LISTED_MAX;
 use crate::people::{Names, Person};
@@ -78,10 +77,7 @@ impl AuditEntry {
         }
         let target = results::CERTIFICATE.of(proposal.proposal_id).stale();
         let envelope = api.get(&target).await?;
-        let certificate = Certificate::parse(&envelope)
-            .map_err(|error| ApiError::unreadable(target.as_str(), &error))?;
-        let statement = Statement::parse(certificate.statement())
-            .map_err(|error| ApiError::unreadable(target.as_str(), &error))?;
+        let statement = statement_in(&envelope, target.as_str())?;
         Ok(Some(Self {
             number: statement.audit_entry,
             hash: statement.audit_hash,

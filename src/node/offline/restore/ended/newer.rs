@@ -10,8 +10,8 @@ use std::sync::Arc;
 use aegis_config::Config;
 use aegis_crypto::Digest;
 use aegis_ledger::{
-    Archive, ArchiveError, AuditEntry, CoreRecord, ErasureNo, ErasureRecord, Genesis, ProposalNo,
-    ProposalRecord, Record, ScanOrder, Table, query,
+    Archive, ArchiveError, AuditEntry, CoreRecord, ErasureNo, ErasureRecord, ErasureSubject,
+    Genesis, ProposalNo, ProposalRecord, Record, ScanOrder, SpaceId, Table, WithoutSpaces, query,
 };
 use aegis_storage::{BadSnapshot, SnapshotReader, Store, StoreOptions};
 use anyhow::{Context as _, Result, bail, ensure};
@@ -82,16 +82,31 @@ impl LaterState {
         Ok(())
     }
 
+    fn deleted_spaces(&self) -> BTreeSet<SpaceId> {
+        let deleted = self
+            .erased
+            .iter()
+            .filter_map(|(_, order)| match &order.subject {
+                ErasureSubject::Space(space) if order.has_taken_effect() => Some(space.clone()),
+                _ => None,
+            });
+        deleted.collect()
+    }
+
     fn compare(
         &self,
         before: &dyn Archive,
         genesis: &Genesis,
         found: &mut LaterChanges,
     ) -> Result<(), ArchiveError> {
-        let states = States {
-            before,
-            after: &self.tables,
-        };
+        // The deletion of a space is repeated as a whole, so the changes in it do not matter.
+        let spaces = &self.deleted_spaces();
+        let [before, after] = &[before, &self.tables].map(|archive| WithoutSpaces {
+            archive,
+            owners: before,
+            spaces,
+        });
+        let states = States { before, after };
         let core = query::core(before)?;
         found.cancelled.clone_from(&self.cancelled);
         rights::compare(states, &core, found)?;
@@ -105,7 +120,7 @@ impl LaterState {
         found.left.extend(audit::listed(later));
         for table in Table::ALL {
             if let Treatment::Named(words) = treatment(table)
-                && rows(before, table)? != rows(&self.tables, table)?
+                && rows(before, table)? != rows(after, table)?
             {
                 found.left.push(words.to_owned());
             }

@@ -1,11 +1,11 @@
-//! Compares the spaces: their names, limits and policies, and the rules for erasing their texts.
+//! Compares the spaces: their names, limits and policies, and their rules of retention.
 
 use std::collections::BTreeMap;
 
-use aegis_ledger::acts::{ChoosePolicy, LimitSpace, RemoveSpace, SetRetention};
+use aegis_ledger::acts::{ChoosePolicy, LimitSpace, RemoveSpace, SetBallotRetention, SetRetention};
 use aegis_ledger::{
-    Archive, ArchiveError, Category, DEFAULT_SPACE, Name, Policies, Quota, Record as _,
-    RetentionRecord, SpaceId, SpaceRecord,
+    Archive, ArchiveError, BallotRetentionRecord, Category, DEFAULT_SPACE, Name, Policies, Quota,
+    Record as _, RetentionRecord, SpaceId, SpaceRecord,
 };
 
 use super::LaterChanges;
@@ -55,6 +55,7 @@ pub(super) fn compare(states: States<'_>, found: &mut LaterChanges) -> Result<()
     let policies = Policies::read(states.before)?;
     for RowPair { before, after, .. } in states.changed::<SpaceRecord>()? {
         match (before, after) {
+            (None, Some(after)) if after.is_deleted => {}
             (Some(before), Some(after)) => {
                 compare_limits(&before, after.quota, found);
                 compare_policies(&before, &after, &policies, found);
@@ -82,7 +83,8 @@ pub(super) fn compare(states: States<'_>, found: &mut LaterChanges) -> Result<()
             (None, None) => {}
         }
     }
-    compare_retention(states, found)
+    compare_retention(states, found)?;
+    compare_ballot_rules(states, found)
 }
 
 fn compare_limits(before: &SpaceRecord, after: Quota, found: &mut LaterChanges) {
@@ -163,6 +165,27 @@ fn compare_retention(states: States<'_>, found: &mut LaterChanges) -> Result<(),
                 SetRetention {
                     space: space.name(),
                     category,
+                    days,
+                },
+            );
+        }
+    }
+    Ok(())
+}
+
+fn compare_ballot_rules(states: States<'_>, found: &mut LaterChanges) -> Result<(), ArchiveError> {
+    let spaces = names_of_spaces(states.before)?;
+    for RowPair { before, after, .. } in states.changed::<BallotRetentionRecord>()? {
+        let [old, days] = [&before, &after].map(|it| Some(it.as_ref()?.rule.as_ref()?.days));
+        if let Some(space) = after
+            .filter(|_| old != days)
+            .and_then(|it| spaces.get(&it.space))
+        {
+            let what = format!("retention of ballots{}", space.suffix());
+            found.repeat(
+                what,
+                SetBallotRetention {
+                    space: space.name(),
                     days,
                 },
             );

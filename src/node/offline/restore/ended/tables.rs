@@ -27,6 +27,7 @@ pub(super) const fn treatment(table: Table) -> Treatment {
         | Table::OrderSeqs
         | Table::Erasures
         | Table::Retention
+        | Table::BallotRetention
         | Table::Spaces
         | Table::ApprovalRules
         | Table::RuledSpaces
@@ -118,6 +119,8 @@ pub(super) const fn treatment(table: Table) -> Treatment {
         | Table::Requests
         | Table::RequestExpiry
         | Table::SpaceIndex
+        | Table::DeletedBallots
+        | Table::SpaceDeletions
         | Table::IndexProgress
         | Table::MovedReasons
         | Table::CleanedNodes => Treatment::History,

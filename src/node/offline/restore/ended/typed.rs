@@ -41,6 +41,14 @@ pub(in crate::offline::restore) fn typed(command: &Command) -> Option<String> {
                 days.unwrap_or_default()
             )
         }
+        Command::Act(Act::SetBallotRetention(it)) => {
+            let days = it.days.map(|days| format!(" --days {days}"));
+            format!(
+                "act set-ballot-retention {}{}",
+                it.space,
+                days.unwrap_or_default()
+            )
+        }
         Command::Act(Act::LimitSpace(it)) => {
             let limits = [
                 ("members", it.members),

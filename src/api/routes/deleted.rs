@@ -1,0 +1,46 @@
+//! Tells callers about ballots that a rule of retention has deleted.
+
+use aegis_ledger::{Archive, ProposalNo, ReadAccess, query};
+use http::{HeaderName, HeaderValue, StatusCode};
+
+use crate::problem::Problem;
+use crate::server::reply::Reply;
+
+const LEFT_OUT: HeaderName = HeaderName::from_static(aegis_answers::erasures::LEFT_OUT_HEADER);
+
+/// Fails if the ballots of a proposal were deleted.
+pub(super) fn require_ballots(archive: &dyn Archive, no: ProposalNo) -> Result<(), Problem> {
+    require(archive, no, "ballots_deleted")
+}
+
+/// Like [`require_ballots`], but with the code on which released mirrors go on without the bundle.
+pub(super) fn require_bundle(archive: &dyn Archive, no: ProposalNo) -> Result<(), Problem> {
+    require(archive, no, "withheld")
+}
+
+fn require(archive: &dyn Archive, no: ProposalNo, code: &'static str) -> Result<(), Problem> {
+    match query::deleted_ballots(archive, no)? {
+        Some(deleted) => Err(Problem::new(
+            StatusCode::GONE,
+            code,
+            deleted.fault(no).to_string(),
+        )),
+        None => Ok(()),
+    }
+}
+
+/// The number of decisions that an answer about many ballots cannot include.
+pub(super) struct LeftOut(u64);
+
+impl LeftOut {
+    pub(super) fn read(archive: &dyn Archive, reader: &ReadAccess) -> Result<Self, Problem> {
+        Ok(Self(query::decisions_without_ballots(archive, reader)?))
+    }
+
+    pub(super) fn add_to(&self, reply: Reply) -> Reply {
+        match self.0 {
+            0 => reply,
+            count => reply.header(LEFT_OUT, HeaderValue::from(count)),
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! The rule that orders the deletion of a space's old ballots, once they are in an export.
+
+use aegis_crypto::Digest;
+
+use super::DAY_S;
+use crate::authority::operation::{Caller, Operation, OperationSpec, input};
+use crate::memory::state::Ledger;
+use crate::memory::state::erasures::{ErasureSubject, OldBallots};
+use crate::refusals::answer::Receipt;
+use crate::refusals::deletion::DeletionFault;
+use crate::refusals::reason::Reason;
+use crate::refusals::refusal::Refusal;
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
+use crate::tables::duties::AfterRestore;
+use crate::tables::record::{
+    BallotRetentionRecord, BallotRule, ClosingRecord, RecordedExport, key,
+};
+use crate::tables::space_index::IndexedRange;
+use crate::tables::table::Table;
+use crate::tables::transaction::{CommandResult, Transaction};
+use crate::texts::orders::ERASURE_DELAY_S;
+use crate::texts::retention::{check_days, owned_space};
+use crate::types::ids::{LedgerTime, Name, Ordinal, SpaceId};
+use crate::types::kinds::{ErasureGround, Role};
+use crate::types::level::Level;
+use crate::types::principal::{AuthorizedGroup, Principal};
+
+input! {
+    /// Set how long the ballots of a space's decisions are kept
+    ///
+    /// The time begins when voting ends. Only ballots that are in a recorded export are deleted, and only after an order
+    /// has been visible for seven days. Results and certificates stay. Without `days`, ballots are kept for ever.
+    SetBallotRetention {
+        /// The space.
+        space: Name,
+        /// The number of days, at least 7.
+        days: Option<u32>,
+    }
+}
+
+impl Operation for SetBallotRetention {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Seven,
+        role: Some(Role::Owner),
+        ..OperationSpec::new::<Self>(
+            "set_ballot_retention",
+            "POST /spaces/{id}/ballot-retention",
+            AuthorizedGroup::Administrator,
+            AfterRestore::Repeated,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let space = owned_space::<Self>(ledger, tx, caller, &self.space, Reason::SetRetention)?;
+        self.days.map(check_days).transpose()?;
+        let (by, at) = (caller.by.clone(), tx.time);
+        let retention = BallotRetentionRecord {
+            rule: self.days.map(|days| BallotRule { days, by, at }),
+            next: Ordinal(1),
+            next_at: Some(tx.time),
+            ..ledger.ballot_retention(space)
+        };
+        ledger.erasures.ballot_rules.keep(tx, retention);
+        Ok(Receipt::Done)
+    }
+}
+
+input! {
+    /// Record that an export has the ballots of a space
+    ///
+    /// A rule of retention may then delete the ballots of the decisions up to this closing. The ledger cannot read the
+    /// export, so use `aegis space record-export`, which verifies it first.
+    RecordExport {
+        /// The space.
+        space: Name,
+        /// The digest of the export.
+        digest: Digest,
+        /// The ordinal of the newest closing in the export.
+        last_closing: u32,
+    }
+}
+
+impl Operation for RecordExport {
+    const DECLARED: OperationSpec = OperationSpec {
+        level: Level::Seven,
+        role: Some(Role::Owner),
+        ..OperationSpec::new::<Self>(
+            "record_export",
+            "POST /spaces/{id}/exports",
+            AuthorizedGroup::Administrator,
+            AfterRestore::Harmless,
+        )
+    };
+
+    fn carry_out(
+        self,
+        ledger: &mut Ledger,
+        tx: &mut Transaction<'_>,
+        caller: Caller<'_>,
+    ) -> CommandResult {
+        let space = owned_space::<Self>(
+            ledger,
+            tx,
+            caller,
+            &self.space,
+            DeletionFault::RecordExport.into(),
+        )?;
+        let last_closing = Ordinal(self.last_closing.into());
+        let closing = tx.read::<ClosingRecord>(&key::number(last_closing.0))?;
+        let space_of_closing = closing.map(|it| tx.space_of(it.proposal)).transpose()?;
+        if space_of_closing.as_ref() != Some(&space) {
+            let reason = Reason::from(DeletionFault::NoSuchClosing(last_closing));
+            return Err(Refusal::invalid("last_closing", reason).into());
+        }
+        let export = RecordedExport {
+            digest: self.digest,
+            last_closing,
+            by: caller.by.clone(),
+            at: tx.time,
+        };
+        let retention = BallotRetentionRecord {
+            export: Some(export),
+            next_at: Some(tx.time),
+            ..ledger.ballot_retention(space)
+        };
+        ledger.erasures.ballot_rules.keep(tx, retention);
+        Ok(Receipt::Done)
+    }
+}
+
+impl BallotRule {
+    pub(super) fn keeps_until(&self, closed_at: LedgerTime) -> LedgerTime {
+        closed_at.plus_s(u64::from(self.days).saturating_mul(DAY_S))
+    }
+
+    /// Returns the last closing up to `last` whose ballots may be deleted by an order that is given now, or 0.
+    fn last_expiring(&self, tx: &Transaction<'_>, last: Ordinal) -> Result<Ordinal, ArchiveError> {
+        let (due, mut low, mut high) = (tx.time.plus_s(ERASURE_DELAY_S), 0_u64, last.0);
+        while low < high {
+            let middle = low.midpoint(high).saturating_add(1);
+            let closing = tx.read::<ClosingRecord>(&key::number(middle))?;
+            match closing.is_some_and(|closing| self.keeps_until(closing.at) <= due) {
+                true => low = middle,
+                false => high = middle.saturating_sub(1),
+            }
+        }
+        Ok(Ordinal(low))
+    }
+}
+
+impl OldBallots {
+    /// Returns the keys of the order's closings from `first` on, at most `limit`.
+    pub(crate) fn closings(
+        &self,
+        archive: &dyn Archive,
+        first: Ordinal,
+        limit: usize,
+    ) -> Result<Vec<Vec<u8>>, ArchiveError> {
+        let (from, to) = (
+            key::number(first.max(self.first).0),
+            key::number(self.last.next().0),
+        );
+        let closings = IndexedRange::new(Table::Closings, &from, Some(&to), ScanOrder::Ascending);
+        match from < to {
+            true => closings.keys(archive, self.space.as_ref(), limit),
+            false => Ok(Vec::new()),
+        }
+    }
+}
+
+impl Ledger {
+    pub(super) fn ballot_retention(&self, space: Option<SpaceId>) -> BallotRetentionRecord {
+        let known = self.erasures.ballot_rules.get(&space).cloned();
+        known.unwrap_or(BallotRetentionRecord {
+            space,
+            rule: None,
+            export: None,
+            decisions: 0,
+            next: Ordinal(1),
+            next_at: None,
+        })
+    }
+
+    /// Gives one order for the ballots whose time is over in seven days. A rule does this at most once a day.
+    pub(crate) fn apply_ballot_rule(
+        &mut self,
+        tx: &mut Transaction<'_>,
+    ) -> Result<(), ArchiveError> {
+        let due = self.erasures.ballot_rules.due(tx.time);
+        let Some(mut retention) = due.filter(|_| self.is_index_complete).cloned() else {
+            return Ok(());
+        };
+        retention.next_at = None;
+        if let (Some(rule), Some(export)) = (&retention.rule, &retention.export) {
+            let mut old = OldBallots {
+                space: retention.space.clone(),
+                first: retention.next,
+                last: rule.last_expiring(tx, export.last_closing)?,
+                export: export.digest,
+            };
+            // A second order for the same ballots would get around a suspension of the first.
+            for ordered in self.erasures.open_for_ballots(&old.space) {
+                match ordered.first <= old.first {
+                    true => old.first = old.first.max(ordered.last.next()),
+                    false => old.last = old.last.min(Ordinal(ordered.first.0.saturating_sub(1))),
+                }
+            }
+            retention.next = old.first.max(old.last.next());
+            retention.next_at =
+                (retention.next <= export.last_closing).then(|| tx.time.plus_s(DAY_S));
+            if !old.closings(tx.archive, old.first, 1)?.is_empty() {
+                let (subject, due) = (
+                    ErasureSubject::Ballots(old),
+                    tx.time.plus_s(ERASURE_DELAY_S),
+                );
+                self.add_erasure(
+                    tx,
+                    subject,
+                    ErasureGround::Retention,
+                    Principal::System,
+                    due,
+                );
+            }
+        }
+        self.erasures.ballot_rules.keep(tx, retention);
+        Ok(())
+    }
+}

@@ -1,0 +1,84 @@
+//! Deletes events. Their numbers are not used again, so the table has gaps afterwards.
+
+use std::ops::{ControlFlow, Range};
+
+use crate::reading::query::{first_event_number, last_number, oldest_event};
+use crate::tables::archive::{ArchiveError, ScanOrder};
+use crate::tables::record::{EventRecord, Record as _, key};
+use crate::tables::space_index::index_key;
+use crate::tables::table::Table;
+use crate::tables::transaction::Transaction;
+use crate::types::event::{EventKind, EventPosition};
+use crate::types::ids::{LogIndex, ProposalNo, SpaceId};
+
+/// Deletes the events of the votes on a proposal in one log entry, none of which has a number below `low`. Returns the
+/// numbers of that entry's events.
+pub(super) fn delete_vote_events(
+    tx: &mut Transaction<'_>,
+    space: Option<&SpaceId>,
+    proposal: ProposalNo,
+    index: LogIndex,
+    low: u64,
+) -> Result<Range<u64>, ArchiveError> {
+    let first = first_event_number(tx.archive, low, EventPosition { index, ordinal: 0 })?;
+    let (mut rows, mut fault) = (Vec::new(), Ok(()));
+    let mut visit = |row_key: &[u8], value: &[u8]| {
+        match EventRecord::decode(value) {
+            Ok(row) if row.first_position().is_some_and(|it| it.index > index) => {
+                return ControlFlow::Break(());
+            }
+            Ok(_) => rows.push(row_key.to_vec()),
+            Err(error) => fault = Err(error),
+        }
+        ControlFlow::Continue(())
+    };
+    tx.archive.scan(
+        Table::Events,
+        &key::number(first),
+        None,
+        ScanOrder::Ascending,
+        &mut visit,
+    )?;
+    fault?;
+    let mut end = first;
+    for row_key in rows {
+        end = last_number(&row_key, "event")?.saturating_add(1);
+        delete_events(tx, space, row_key, |_, event| {
+            Ok(matches!(event, EventKind::VoteCast { vote, .. } if vote.proposal == proposal))
+        })?;
+    }
+    Ok(first..end)
+}
+
+/// Deletes some of a space's events from a row.
+pub(super) fn delete_events(
+    tx: &mut Transaction<'_>,
+    space: Option<&SpaceId>,
+    row_key: Vec<u8>,
+    is_deleted: impl Fn(&Transaction<'_>, &EventKind) -> Result<bool, ArchiveError>,
+) -> Result<(), ArchiveError> {
+    let events = tx
+        .read::<EventRecord>(&row_key)?
+        .map(EventRecord::into_events)
+        .unwrap_or_default();
+    let (mut kept, mut first_deleted) = (Vec::new(), None);
+    for event in events {
+        match is_deleted(tx, &event.kind)? {
+            true => first_deleted = first_deleted.or(Some(event)),
+            false => kept.push(event),
+        }
+    }
+    let Some(deleted) = first_deleted else {
+        return Ok(());
+    };
+    // The index gets this row again if the space still has an event in it.
+    tx.delete(Table::SpaceIndex, index_key(space, Table::Events, &row_key));
+    if !kept.is_empty() {
+        tx.put(row_key, &EventRecord::Votes(kept));
+    } else if oldest_event(tx.archive)?.is_some_and(|(_, oldest)| oldest == deleted.position) {
+        tx.put(row_key, &EventRecord::Deleted(deleted.position));
+    } else {
+        tx.delete(Table::Events, row_key);
+    }
+    Ok(())
+}

@@ -1,0 +1,45 @@
+//! The reasons for refusals that concern the deletion of ballots and spaces.
+
+use aegis_crypto::Digest;
+use serde::{Deserialize, Serialize};
+
+use crate::refusals::reason::Reason;
+use crate::types::ids::{AgentId, ErasureNo, Name, Ordinal, ProposalNo};
+
+/// New variants are appended.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
+pub enum DeletionFault {
+    #[error("delete this space; its owners and administrators may")]
+    DeleteSpace,
+    #[error("record exports of this space; its owners and administrators may")]
+    RecordExport,
+    #[error("the space `default` cannot be deleted")]
+    DefaultSpace,
+    #[error("the space has the signer {0}; end it first: aegis signer end {0}")]
+    Signer(Name),
+    #[error("{0} is an operator of the cluster; dismiss it first: aegis act dismiss-operator {0}")]
+    Operator(AgentId),
+    #[error("{0} votes here as a body of a federation; remove it first: aegis agent remove {0}")]
+    Body(AgentId),
+    #[error("{0} already orders the deletion of this space")]
+    AlreadyOrdered(ErasureNo),
+    #[error("the space is closed, because its deletion was ordered")]
+    Closed,
+    #[error("{0} is being carried out, and can no longer be stopped")]
+    Running(ErasureNo),
+    #[error("the space has no closing {0}")]
+    NoSuchClosing(Ordinal),
+    #[error(
+        "the ballots of {proposal} were deleted; they are in the export with the digest {export}"
+    )]
+    BallotsDeleted {
+        proposal: ProposalNo,
+        export: Digest,
+    },
+}
+
+impl From<DeletionFault> for Reason {
+    fn from(fault: DeletionFault) -> Self {
+        Self::Deletion(Box::new(fault))
+    }
+}

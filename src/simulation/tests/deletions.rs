@@ -1,0 +1,164 @@
+//! An old cluster indexes its rows, deletes old ballots and deletes a space, with crashes and a restore in between.
+
+use std::fs;
+use std::path::Path;
+use std::time::Duration;
+
+use aegis_simulation::cluster::{Cluster, proposal};
+use aegis_simulation::invariants::Invariants;
+use serde_json::{Value, json};
+
+use crate::support::assert_tables_agree;
+
+const DAY: Duration = Duration::from_secs(86_400);
+const WORD: &str = "Xylophone9f27";
+
+fn files_with_word(path: &Path) -> Vec<String> {
+    let Ok(entries) = fs::read_dir(path) else {
+        let bytes = fs::read(path).unwrap_or_default();
+        let has_word = bytes
+            .windows(WORD.len())
+            .any(|part| part == WORD.as_bytes());
+        return Vec::from_iter(has_word.then(|| path.display().to_string()));
+    };
+    entries
+        .flat_map(|entry| files_with_word(&entry.unwrap().path()))
+        .collect()
+}
+
+fn order(cluster: &mut Cluster, id: u64, number: u32) -> Option<Value> {
+    Some(
+        cluster
+            .get_stale(id, &format!("/erasures/erasure_{number}"))?
+            .body,
+    )
+}
+
+/// Cuts the leader's power as soon as it has applied this many further entries, and starts it again under a new leader.
+fn crash_leader_after(cluster: &mut Cluster, leader: u64, entries: usize) {
+    let applied = |cluster: &Cluster| cluster.lines(leader, "applying an entry").count();
+    let target = applied(cluster) + entries;
+    while applied(cluster) < target {
+        assert!(cluster.run_until_fact(Duration::from_secs(120), |host, _| host == leader));
+    }
+    cluster.lose_power(leader);
+    cluster.leader();
+    cluster.start(leader);
+    cluster.ready();
+}
+
+fn wait_until_done(cluster: &mut Cluster, number: u32) {
+    cluster.until("the order is carried out", |it| {
+        order(it, 1, number).filter(|it| it["status"] == "done")
+    });
+    assert_tables_agree(cluster);
+}
+
+fn restore(cluster: &mut Cluster, snapshot: &str) -> String {
+    let mut line = format!("restore {snapshot} --operator c/operator");
+    for id in cluster.ids() {
+        cluster.kill(id);
+        let lost = cluster.world.path(format!("lost-{id}"));
+        fs::remove_dir_all(&lost).ok();
+        fs::rename(cluster.file(id, ""), lost).unwrap();
+        line += &format!(" --host 127.0.0.{id} --seat-key lost-{id}/seat-key.pem");
+    }
+    let said = cluster.cli_ok(&line);
+    cluster.invariants = Invariants::default();
+    cluster.start_all();
+    said
+}
+
+#[test]
+fn migrations_and_deletions_survive_crashes_and_a_restore() {
+    let mut cluster = Cluster::with_committee();
+    cluster.set("cluster.level", 6);
+    cluster.set("storage.cleaning_interval_s", 1);
+    cluster.keep_entries(20);
+    cluster.begin();
+    let club = cluster.found_club();
+    let old = cluster.decide(1, "Roof");
+    let certificate = cluster.certificate(1, &old);
+    let mut document = proposal(WORD, 30 * DAY.as_secs());
+    document["space"] = json!(club);
+    let open = cluster.post(1, "/proposals", &document).is(201)["proposal_id"].clone();
+    cluster.cli_ok("snapshot save level-6");
+
+    cluster.spawn_cli("cluster level raise");
+    crash_leader_after(&mut cluster, 1, 1);
+    cluster.cli_ok("cluster level raise");
+    cluster.shown(1, "/spaces/club/size", |size| size["stored_bytes"].is_u64());
+    assert_tables_agree(&mut cluster);
+
+    cluster.cli_ok("space export default --dir out");
+    cluster.cli_ok("act set-ballot-retention default --days 7");
+    let later = cluster.decide(1, "Door");
+    cluster.certificate(1, &later);
+    let said = cluster.cli_ok("space record-export default --dir out");
+    assert!(said.contains("the first 1 of 2 decisions"), "{said}");
+    cluster.skip(DAY);
+    cluster.cli_ok("space delete club");
+    cluster.cli_ok("snapshot save waiting");
+
+    let leader = cluster.leader();
+    cluster.skip(8 * DAY);
+    crash_leader_after(&mut cluster, leader, 3);
+    // The others purge their logs, so this node gets a snapshot.
+    cluster.kill(3);
+    cluster.until("the space is deleted", |it| {
+        order(it, 1, 2).filter(|it| it["status"] == "done")
+    });
+    cluster.start(3);
+    cluster.skip(DAY);
+    wait_until_done(&mut cluster, 1);
+    let check = |cluster: &mut Cluster| {
+        assert_eq!(
+            cluster.get(2, &format!("/proposals/{old}/bundle")).is(410)["code"],
+            "withheld"
+        );
+        assert_eq!(cluster.certificate(2, &old), certificate);
+        cluster
+            .get(2, &format!("/proposals/{}", open.as_str().unwrap()))
+            .is(404);
+        let is_clean = |it: &mut Cluster| {
+            it.ids()
+                .iter()
+                .all(|id| files_with_word(&it.file(*id, "store")).is_empty())
+        };
+        cluster.until("no file has the word", |it| is_clean(it).then_some(()));
+        cluster.cli_ok("audit verify");
+        let next = cluster.decide(2, "Window");
+        cluster.certified(2, &next);
+    };
+    check(&mut cluster);
+    cluster
+        .get(1, &format!("/proposals/{later}/bundle"))
+        .is(200);
+    assert!(
+        cluster
+            .cli_ok("space export default --dir out")
+            .contains("new proofs: 2")
+    );
+    assert!(
+        cluster
+            .cli("space export default --dir new")
+            .stderr
+            .contains("Only an earlier export has them")
+    );
+    cluster.cli_ok("verify --export out --genesis c/genesis.json");
+    cluster.cli_ok("snapshot save newest");
+
+    let said = restore(&mut cluster, "waiting");
+    assert!(said.contains("the space club, by deletion"), "{said}");
+    cluster.run_for(Duration::from_secs(1));
+    cluster.skip(DAY);
+    wait_until_done(&mut cluster, 2);
+    // The decision could still be appealed in the snapshot.
+    cluster.get(2, &format!("/proposals/{old}/bundle")).is(200);
+    cluster.skip(7 * DAY);
+    wait_until_done(&mut cluster, 1);
+    check(&mut cluster);
+
+    restore(&mut cluster, "level-6");
+    cluster.get(1, "/spaces/club").is(404);
+}

@@ -1,0 +1,304 @@
+//! The export of the reader's space as a ZIP file. It has the same files as the folder of `aegis space export`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::io::{Cursor, Write as _};
+use std::sync::LazyLock;
+
+use aegis_answers::export::{
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ExportHead,
+    GENESIS, HEAD, MANIFEST, MEMBERS, Manifest, RECORD, VERSION, VOTES, follow_ups, of_proposal,
+    proof_name,
+};
+use aegis_answers::proposals::{self, Proposal};
+use aegis_answers::results::{self, Decision};
+use aegis_answers::{Page, Raw, Target, agents, committee, governance, node, votes};
+use aegis_crypto::Digest;
+use aegis_ledger::ProposalNo;
+use askama::Template;
+use bytes::Bytes;
+use futures::lock::Mutex;
+use serde::de::DeserializeOwned;
+use serde_json::value::RawValue;
+use zip::write::SimpleFileOptions;
+use zip::{CompressionMethod, ZipWriter};
+
+use crate::api::{Api, ApiError, read, statement_in};
+use crate::page::HtmlPage;
+use crate::scripts::Script;
+use crate::shell::Shell;
+
+pub(super) const FILE: &str = "export.zip";
+/// The file is made in memory. This is enough for about 40,000 ballots.
+const BYTES_MAX: usize = 64 << 20;
+/// A node's pages can read no larger bundle.
+const ELECTORS_MAX: u64 = 2_000;
+/// The number of items in a page of a list. They can have long texts.
+const PAGE: usize = 100;
+
+/// A server makes one export at a time, which limits its memory.
+static EXPORTING: LazyLock<Mutex<()>> = LazyLock::new(Mutex::default);
+
+#[derive(Template)]
+#[template(path = "export.html")]
+struct ExportPage {
+    shell: Shell,
+    is_too_large: bool,
+}
+
+enum ExportError {
+    TooLarge,
+    Api(ApiError),
+}
+
+impl From<ApiError> for ExportError {
+    fn from(error: ApiError) -> Self {
+        Self::Api(error)
+    }
+}
+
+pub(super) fn page(shell: Shell) -> HtmlPage {
+    let status = if shell.member.is_some() { 200 } else { 403 };
+    HtmlPage::render(
+        status,
+        &ExportPage {
+            shell,
+            is_too_large: false,
+        },
+        Script::Reading,
+        None,
+    )
+}
+
+pub(super) async fn file(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiError> {
+    if shell.member.is_none() {
+        return Ok(page(shell));
+    }
+    let _turn = EXPORTING.lock().await;
+    let export = ZippedExport {
+        api,
+        zip: ZipWriter::new(Cursor::new(Vec::new())),
+        manifest: Manifest::default(),
+        bytes: 0,
+    };
+    match export.of(&shell).await {
+        Ok(file) => Ok(HtmlPage::file("application/zip", file)),
+        Err(ExportError::Api(error)) => Err(error),
+        Err(ExportError::TooLarge) => Ok(HtmlPage::render(
+            413,
+            &ExportPage {
+                shell,
+                is_too_large: true,
+            },
+            Script::Reading,
+            None,
+        )),
+    }
+}
+
+struct ZippedExport<'a> {
+    api: &'a dyn Api,
+    zip: ZipWriter<Cursor<Vec<u8>>>,
+    manifest: Manifest,
+    bytes: usize,
+}
+
+impl ZippedExport<'_> {
+    async fn of(mut self, shell: &Shell) -> Result<Vec<u8>, ExportError> {
+        let space = shell.space_name();
+        let genesis = self.api.get(&node::GENESIS.target()).await?;
+        let head = ExportHead {
+            version: VERSION.to_owned(),
+            cluster_id: Digest::of(&genesis),
+            space: space
+                .parse()
+                .map_err(|error| ApiError::unreadable(FILE, &error))?,
+            space_id: shell.space().map(|space| space.id.clone()),
+        };
+        self.add(
+            HEAD,
+            &serde_json::to_vec(&head).expect("the head has only texts"),
+        )?;
+        self.add(GENESIS, &genesis)?;
+        // The decisions come first, so that the later lists have their proposals and voters.
+        let (decisions, lines) = self
+            .list(results::DECISIONS.target().with("space", space))
+            .await?;
+        self.add(DECISIONS, lines.concat().as_bytes())?;
+        let (proposals, records) = self
+            .list(proposals::LIST.target().with("space", space))
+            .await?;
+        if proposals
+            .iter()
+            .any(|it| it.state.electorate_size > Some(ELECTORS_MAX))
+        {
+            return Err(ExportError::TooLarge);
+        }
+        let mut bundled = BTreeSet::new();
+        for decision in decisions.iter().filter(|decision| decision.certified) {
+            bundled.extend(
+                self.add_proof(decision)
+                    .await?
+                    .then_some((*decision.proposal_id, decision.round)),
+            );
+        }
+        for (proposal, record) in proposals.iter().zip(records) {
+            self.add(
+                &of_proposal(*proposal.proposal_id, RECORD),
+                record.as_bytes(),
+            )?;
+            self.add_proposal(proposal, &bundled).await?;
+        }
+        self.add_list(MEMBERS, agents::LIST.target().with("space", space))
+            .await?;
+        self.add_list(
+            DELEGATIONS,
+            governance::DELEGATIONS.target().with("space", space),
+        )
+        .await?;
+        if shell.has_committee {
+            self.add_committees().await?;
+        }
+        self.add(MANIFEST, self.manifest.text().as_bytes())?;
+        Ok(self
+            .zip
+            .finish()
+            .expect("the archive is in memory")
+            .into_inner())
+    }
+
+    /// Returns true if the decision has a bundle.
+    async fn add_proof(&mut self, listed: &Decision) -> Result<bool, ExportError> {
+        // A proposal that never opened has no round, and a ruling ends a round a second time.
+        for round in [Some(listed.round).filter(|round| *round > 0), None] {
+            let target = results::CERTIFICATE
+                .of(listed.proposal_id)
+                .with_some("round", round);
+            let Some(envelope) = self.get_if_there(&target).await? else {
+                continue;
+            };
+            if statement_in(&envelope, target.as_str())?.ordinal.0 != listed.ordinal {
+                continue;
+            }
+            let target = results::BUNDLE
+                .of(listed.proposal_id)
+                .with_some("round", round);
+            let bundle = self
+                .get_if_there(&target.with("justifications", true))
+                .await?;
+            let (end, proof) = bundle
+                .as_ref()
+                .map_or((CERTIFICATE, &envelope), |bundle| (BUNDLE, bundle));
+            return self
+                .add(&proof_name(listed, end), proof)
+                .map(|()| bundle.is_some());
+        }
+        Ok(false)
+    }
+
+    async fn add_proposal(
+        &mut self,
+        proposal: &Proposal,
+        bundled: &BTreeSet<(ProposalNo, u32)>,
+    ) -> Result<(), ExportError> {
+        let no = *proposal.proposal_id;
+        let document = self.get_if_there(&proposals::DOCUMENT.of(no)).await?;
+        if let Some(document) = document.filter(|it| Digest::of(it) == proposal.digest) {
+            self.add(&of_proposal(no, DOCUMENT), &document)?;
+        }
+        let has_bundles = (1..=proposal.state.round).all(|round| bundled.contains(&(no, round)));
+        if !has_bundles && proposal.state.ballots_deleted.is_none() {
+            self.add_list(&of_proposal(no, VOTES), votes::OF_PROPOSAL.of(no))
+                .await?;
+        }
+        for (name, target) in follow_ups(no) {
+            if let Some(content) = self.get_if_there(&target).await? {
+                self.add(&name, &content)?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn add_committees(&mut self) -> Result<(), ExportError> {
+        let mut lines = String::new();
+        for epoch in 1..=read(self.api, committee::READ.target()).await?.epoch {
+            let committee = read(self.api, committee::READ.target().with("epoch", epoch)).await?;
+            lines.extend(
+                committee
+                    .certificate
+                    .map(|it| format!("{}\n", serde_json::Value::from(it))),
+            );
+        }
+        self.add(COMMITTEES, lines.as_bytes())?;
+        match self.get_if_there(&committee::CHECKPOINT.target()).await? {
+            Some(note) => self.add(CHECKPOINT, &note),
+            None => Ok(()),
+        }
+    }
+
+    async fn add_list<P: Page + DeserializeOwned>(
+        &mut self,
+        name: &str,
+        list: Target<P>,
+    ) -> Result<(), ExportError> {
+        let (_, lines) = self.list(list).await?;
+        self.add(name, lines.concat().as_bytes())
+    }
+
+    /// Returns the items of a list, and each as a line with the text that the node has sent.
+    async fn list<P: Page + DeserializeOwned>(
+        &mut self,
+        list: Target<P>,
+    ) -> Result<(Vec<P::Item>, Vec<String>), ExportError> {
+        let (list, mut items, mut lines) =
+            (list.with("limit", PAGE).unparsed(), Vec::new(), Vec::new());
+        let (mut next, mut bytes) = (Some(list.clone()), self.bytes);
+        while let Some(target) = next {
+            let body = self.api.get(&target).await?;
+            bytes += body.len();
+            if bytes > BYTES_MAX {
+                return Err(ExportError::TooLarge);
+            }
+            let unreadable = |error| ApiError::unreadable(target.as_str(), &error);
+            let (page, cursor) = serde_json::from_slice::<P>(&body)
+                .map_err(unreadable)?
+                .into_parts();
+            items.extend(page);
+            lines.extend(
+                raw_items(&body, P::ITEMS)
+                    .map_err(unreadable)?
+                    .iter()
+                    .map(|item| format!("{item}\n")),
+            );
+            next = cursor.map(|cursor| list.clone().with("cursor", cursor));
+        }
+        Ok((items, lines))
+    }
+
+    async fn get_if_there(&mut self, target: &Target<Raw>) -> Result<Option<Bytes>, ApiError> {
+        match self.api.get(target).await {
+            Err(error) if matches!(error.status, 404 | 410) => Ok(None),
+            answer => answer.map(Some),
+        }
+    }
+
+    fn add(&mut self, name: &str, content: &[u8]) -> Result<(), ExportError> {
+        self.bytes += content.len();
+        if self.bytes > BYTES_MAX {
+            return Err(ExportError::TooLarge);
+        }
+        self.manifest.0.insert(name.to_owned(), Digest::of(content));
+        let options = SimpleFileOptions::default().compression_method(CompressionMethod::Stored);
+        let started = self.zip.start_file(format!("export/{name}"), options);
+        // A node that lies can list a proposal twice.
+        started.map_err(|error| ApiError::unreadable(FILE, &error))?;
+        self.zip
+            .write_all(content)
+            .expect("the archive is in memory");
+        Ok(())
+    }
+}
+
+fn raw_items<'b>(page: &'b [u8], list: &str) -> serde_json::Result<Vec<&'b RawValue>> {
+    let members: BTreeMap<&str, &RawValue> = serde_json::from_slice(page)?;
+    serde_json::from_str(members.get(list).map_or("null", |items| items.get()))
+}
