@@ -181,7 +181,8 @@ def of_deletions(original: pathlib.Path, binary: str, port: int) -> dict[str, fl
 
         @contextlib.contextmanager
         def started(days: int) -> Iterator[tuple[Cluster, Space]]:
-            cluster = Cluster(folder, binary, port, [], {**clock(days), "AEGIS__STORAGE__CLEANING_INTERVAL_S": "1"})
+            env = {**clock(days), "AEGIS__STORAGE__CLEANING_INTERVAL_S": "1"}
+            cluster = Cluster(folder, binary, port, [], env)
             try:
                 yield cluster, Space.of_administrator(cluster)
             finally:

@@ -9,8 +9,7 @@ use super::{DeletionStep, ROWS_PER_ENTRY, position_of, save_position};
 use crate::decisions::hidden::HiddenRounds;
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{ErasureProgress, OldBallots};
-use crate::reading::query::last_number;
-use crate::tables::archive::{ArchiveError, ScanOrder};
+use crate::tables::archive::{ArchiveError, ScanOrder, last_number};
 use crate::tables::record::{
     AnswersRecord, BallotRecord, ClosingRecord, DeletedBallots, ProposalRecord, Record as _,
     SignerUse, key,

@@ -2,8 +2,8 @@
 
 use std::ops::{ControlFlow, Range};
 
-use crate::reading::query::{first_event_number, last_number, oldest_event};
-use crate::tables::archive::{ArchiveError, ScanOrder};
+use crate::tables::archive::{ArchiveError, ScanOrder, last_number};
+use crate::tables::events::{first_event_number, oldest_event};
 use crate::tables::record::{EventRecord, Record as _, key};
 use crate::tables::space_index::index_key;
 use crate::tables::table::Table;

@@ -14,8 +14,7 @@ use super::{DeletionStep, ROWS_PER_ENTRY, dependent_of, position_of, save_positi
 use crate::indexing::owner::{RowKey, RowOwner};
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{ERASED, ErasureProgress};
-use crate::reading::query::last_number;
-use crate::tables::archive::{ArchiveError, ScanOrder};
+use crate::tables::archive::{ArchiveError, ScanOrder, last_number};
 use crate::tables::record::{
     AgentRecord, JointKeyRecord, Record as _, TokenHolder, TokenRecord, UncertifiedRecord, key,
 };

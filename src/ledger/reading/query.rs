@@ -52,7 +52,7 @@ use crate::memory::state::conduct::ConductRecord;
 use crate::memory::state::erasures::{CleanedNodeRecord, ErasureRecord, RetentionRecord};
 use crate::memory::state::policies::Policies;
 use crate::rules::policy::Policy;
-use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
+use crate::tables::archive::{Archive, ArchiveError, ScanOrder, last_number};
 use crate::tables::record::AgentRecord;
 use crate::tables::record::BallotRecord;
 use crate::tables::record::ClosingRecord;
@@ -108,7 +108,6 @@ pub use deletions::{ballot_retention, decisions_without_ballots, deleted_ballots
 pub use departures::{counted_departures, departure, departures, ignored_delegations};
 pub use elector::{ElectorWithDelegate, elector, electorate, electors, electors_after, open_votes};
 pub use events::{EventsPage, event_number, events, events_for};
-pub(crate) use events::{first_event_number, oldest_event};
 pub use first_ballot::is_first_ballot;
 pub use governance::{
     KeyedPage, appeal, author_signature, delegations, delegations_to_former_members, detected,
@@ -639,15 +638,6 @@ pub fn state_digest(archive: &dyn Archive) -> Result<Digest, ArchiveError> {
         })?;
     }
     Ok(hasher.map(Hasher::finish).unwrap_or(Digest::ZERO))
-}
-
-pub(crate) fn last_number(row_key: &[u8], what: &str) -> Result<u64, ArchiveError> {
-    let bytes = row_key.last_chunk::<8>();
-    bytes
-        .map(|bytes| u64::from_be_bytes(*bytes))
-        .ok_or_else(|| ArchiveError {
-            reason: format!("a {what} key of {} bytes is too short", row_key.len()),
-        })
 }
 
 fn number_before_last(row_key: &[u8]) -> Result<u64, ArchiveError> {

@@ -3,7 +3,6 @@
 use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
-use crate::refusals::reason::Reason;
 use crate::types::ids::{AgentId, ErasureNo, Name, Ordinal, ProposalNo};
 
 /// New variants are appended.
@@ -36,10 +35,4 @@ pub enum DeletionFault {
         proposal: ProposalNo,
         export: Digest,
     },
-}
-
-impl From<DeletionFault> for Reason {
-    fn from(fault: DeletionFault) -> Self {
-        Self::Deletion(Box::new(fault))
-    }
 }

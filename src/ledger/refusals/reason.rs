@@ -773,5 +773,11 @@ pub enum Reason {
     Deletion(Box<DeletionFault>),
 }
 
+impl From<DeletionFault> for Reason {
+    fn from(fault: DeletionFault) -> Self {
+        Self::Deletion(Box::new(fault))
+    }
+}
+
 #[cfg(test)]
 mod tests;

@@ -60,3 +60,12 @@ pub trait Archive: Send + Sync {
         visit: Visitor<'_>,
     ) -> Result<(), ArchiveError>;
 }
+
+pub(crate) fn last_number(row_key: &[u8], what: &str) -> Result<u64, ArchiveError> {
+    let bytes = row_key.last_chunk::<8>();
+    bytes
+        .map(|bytes| u64::from_be_bytes(*bytes))
+        .ok_or_else(|| ArchiveError {
+            reason: format!("a {what} key of {} bytes is too short", row_key.len()),
+        })
+}

@@ -4,6 +4,7 @@ pub(crate) mod archive;
 pub(crate) mod ballot_form;
 pub mod duties;
 pub(crate) mod epochs;
+pub(crate) mod events;
 pub(crate) mod genesis;
 pub(crate) mod lists;
 pub(crate) mod record;

@@ -6,7 +6,7 @@ use std::ops::ControlFlow;
 use crate::refusals::answer::Receipt;
 use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, Change, ScanOrder, Visitor};
-use crate::tables::record::{Departure, DepartureRecord, Record, key};
+use crate::tables::record::{DeletedBallots, Departure, DepartureRecord, Record, key};
 use crate::tables::table::Table;
 use crate::types::event::Event;
 use crate::types::ids::{LedgerTime, LogIndex, ProposalNo, SpaceId};
@@ -149,6 +149,21 @@ impl<'a> Transaction<'a> {
             key,
             value: None,
         });
+    }
+
+    pub(crate) fn deleted_ballots(
+        &self,
+        no: ProposalNo,
+    ) -> Result<Option<DeletedBallots>, ArchiveError> {
+        self.read(&key::proposal(no))
+    }
+
+    /// Refuses a command that needs the ballots of a decision if they were deleted.
+    pub(crate) fn require_ballots(&self, no: ProposalNo) -> Result<(), CommandError> {
+        match self.deleted_ballots(no)? {
+            Some(deleted) => Err(Refusal::violation("retention", deleted.fault(no).into()).into()),
+            None => Ok(()),
+        }
     }
 }
 

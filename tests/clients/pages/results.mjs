@@ -28,6 +28,8 @@ await ben.run('vote', roof, 'against', '--reason', 'An old reason');
 await ben.run('vote', roof, 'for', '--reason', 'I have seen the <attic>.');
 await dara.run('vote', roof, 'against');
 await page.getByText('3 of 5 have voted').waitFor();
+// The count and the lists are separate reads, so the lists may follow with the next update.
+await page.locator('#voters li', { hasText: 'Against' }).filter({ hasText: 'Дарья Орлова' }).waitFor();
 assert.equal(
   await textOf('#voters'),
   'Who voted how Дарья Орлова Against 李小本 For I have seen the <attic>. '

@@ -6,11 +6,8 @@ use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 
 use crate::refusals::deletion::DeletionFault;
-use crate::refusals::refusal::Refusal;
-use crate::tables::archive::ArchiveError;
-use crate::tables::record::{Record, key};
+use crate::tables::record::Record;
 use crate::tables::table::Table;
-use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::ids::{ErasureNo, LedgerTime, Ordinal, ProposalNo, SpaceId};
 use crate::types::principal::Principal;
 
@@ -84,21 +81,4 @@ pub struct SpaceDeletion(pub ErasureNo);
 impl Record for SpaceDeletion {
     const TABLE: Table = Table::SpaceDeletions;
     const NAME: &'static str = "deletion of a space";
-}
-
-impl Transaction<'_> {
-    pub(crate) fn deleted_ballots(
-        &self,
-        no: ProposalNo,
-    ) -> Result<Option<DeletedBallots>, ArchiveError> {
-        self.read(&key::proposal(no))
-    }
-
-    /// Refuses a command that needs the ballots of a decision if they were deleted.
-    pub(crate) fn require_ballots(&self, no: ProposalNo) -> Result<(), CommandError> {
-        match self.deleted_ballots(no)? {
-            Some(deleted) => Err(Refusal::violation("retention", deleted.fault(no).into()).into()),
-            None => Ok(()),
-        }
-    }
 }
