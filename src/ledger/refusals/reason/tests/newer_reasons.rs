@@ -6,6 +6,10 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
     use Reason::*;
     vec![
         (
+            DeletionFault::DefaultSpace.into(),
+            "the space `default` cannot be deleted",
+        ),
+        (
             SecretForbidden,
             "a decision has forbidden secret votes, so only a `configuration_change` that sets \
              `experiments.secret_ballots` to true can allow them",
