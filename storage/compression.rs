@@ -1,7 +1,7 @@
 //! Chooses between LZ4 and zstd.
 //!
-//! zstd makes ballots a third smaller than LZ4 does, but released versions cannot read it. So it is used only beside rows
-//! of a level that they do not know either. The other tables keep LZ4: they are small, or are read at random.
+//! zstd makes the tables a quarter smaller than LZ4 does, but released versions cannot read it. So it is used only beside
+//! rows of a level that they do not know either.
 
 use std::ops::ControlFlow;
 

@@ -99,7 +99,7 @@ impl Generation {
         self.borrow_owner().zstd.call_once(|| {
             let level = format!("{{level={ZSTD_LEVEL}}}");
             let settings = [("compression", "kZSTD"), ("compression_opts", &level)];
-            for family in Family::ALL.into_iter().filter(|it| it.prefers_zstd()) {
+            for family in Family::ALL {
                 let column = self.columns().get(family);
                 if let Err(error) = self.database().db.set_options_cf(column, &settings) {
                     tracing::warn!(family = family.name(), %error, "cannot switch to zstd");

@@ -10,6 +10,9 @@ use crate::database::Database;
 use crate::log::{Budget, LogRecord, ReadLogError, TailRead};
 use crate::writer::WriterQueue;
 
+/// A start checks at least this many bytes at the end of the log.
+const CHECKED_BYTES: usize = 8 << 20;
+
 /// Reads the entries of the log in `range`, up to `bytes_max` of payload, but at least one. The queue is not locked
 /// while RocksDB is read. If the log is truncated or purged during the read, the read starts again.
 pub(crate) fn read(
@@ -85,7 +88,7 @@ fn read_disk(
 
 /// Visits the entries of `range` in RocksDB, in order, until the visitor returns false. Each entry
 /// is checked, and a gap between two entries is an error.
-pub(crate) fn visit_disk(
+fn visit_disk(
     database: &Database,
     range: Range<u64>,
     mut visit: impl FnMut(u64, &[u8]) -> bool,
@@ -110,7 +113,52 @@ pub(crate) fn visit_disk(
         expected += 1;
         iterator.next();
     }
-    iterator.status().map_err(|error| ReadLogError::Engine {
+    iterator
+        .status()
+        .map_err(|error| unreadable(database, error))
+}
+
+/// Checks the newest entries of a log that begins at `first`, and all that are not applied. Returns the index after the
+/// last entry. Older entries are checked when they are read, like the tables.
+pub(crate) fn check_end(
+    database: &Database,
+    first: u64,
+    applied: Option<u64>,
+) -> Result<u64, ReadLogError> {
+    let mut options = ReadOptions::default();
+    options.set_iterate_lower_bound(codec::log_key(first));
+    options.fill_cache(false);
+    let mut iterator = database.db.raw_iterator_cf_opt(&database.log(), options);
+    iterator.seek_to_last();
+    let (mut checked, mut bytes) = (None::<Range<u64>>, 0);
+    while let Some((key, value)) = iterator.item() {
+        let later = checked.as_ref().map(|checked| checked.start);
+        let index = codec::decode_number(key)
+            .map_err(|error| ReadLogError::damaged(later.unwrap_or(first), error))?;
+        if later.is_some_and(|later| later != index + 1) {
+            return Err(ReadLogError::Missing { index: index + 1 });
+        }
+        codec::decode_log_value(index, value)
+            .map_err(|error| ReadLogError::damaged(index, error))?;
+        let end = checked.map_or(index + 1, |checked| checked.end);
+        bytes += value.len();
+        if bytes >= CHECKED_BYTES && Some(index) <= applied {
+            return Ok(end);
+        }
+        checked = Some(index..end);
+        iterator.prev();
+    }
+    iterator
+        .status()
+        .map_err(|error| unreadable(database, error))?;
+    match checked {
+        Some(checked) if checked.start > first => Err(ReadLogError::Missing { index: first }),
+        checked => Ok(checked.map_or(first, |checked| checked.end)),
+    }
+}
+
+fn unreadable(database: &Database, error: rocksdb::Error) -> ReadLogError {
+    ReadLogError::Engine {
         reason: database.unreadable(error).reason,
-    })
+    }
 }

@@ -17,7 +17,7 @@ use crate::generation::{Generation, opaque};
 use crate::identity::Identity;
 use crate::lock::FolderLock;
 use crate::log::{LogTail, ReadLogError};
-use crate::log_reader::visit_disk;
+use crate::log_reader::check_end;
 use crate::options::StoreOptions;
 use crate::schema::{COMMITTEE, Db, FamilyKind, META, Tuning};
 use crate::space::{Ballast, SpaceMonitor};
@@ -394,16 +394,16 @@ fn check(
     let committed = read(db, "committed", key::COMMITTED, |value| Ok(opaque(value)))?;
     let purged = read(db, "purged", key::PURGED, codec::decode_purged)?;
 
-    let first = purged.as_ref().map_or(0, |purged| purged.index + 1);
-    let mut next = first;
-    visit_disk(&database, first..u64::MAX, |index, _| {
-        next = index + 1;
-        true
-    })?;
-
     let generation = Generation::of(Arc::clone(&database), record.number)
         .ok_or(OpenError::MissingRecord { record: "tables" })?;
-    check_applied(&generation, &record, purged.as_ref(), next)?;
+    let applied = generation.latest().applied();
+    let applied = applied.map_err(|error| OpenError::Corrupt {
+        reason: error.reason,
+    })?;
+    let applied = applied.map(|applied| applied.index);
+    let first = purged.as_ref().map_or(0, |purged| purged.index + 1);
+    let next = check_end(&database, first, applied)?;
+    check_applied(applied, &record, purged.as_ref(), next)?;
     Ok(OpenedFolder {
         layout,
         generation: Arc::new(generation),
@@ -430,18 +430,11 @@ fn check_watermark(layout: &Layout, recovered: u64) -> Result<Watermark, OpenErr
 /// Checks that the applied position is between the last purged entry and the last entry of the log. The applied
 /// position may also be that of the snapshot that filled the tables, because the log may not have been purged yet.
 fn check_applied(
-    generation: &Generation,
+    applied: Option<u64>,
     record: &GenerationRecord,
     purged: Option<&Purged>,
     next: u64,
 ) -> Result<(), OpenError> {
-    let applied = generation
-        .latest()
-        .applied()
-        .map_err(|error| OpenError::Corrupt {
-            reason: error.reason,
-        })?
-        .map(|applied| applied.index);
     let last = next.checked_sub(1).max(record.base_index);
     if let Some(applied) = applied
         && last.is_none_or(|last| applied > last)

@@ -37,7 +37,7 @@ const BLOOM_BITS_PER_KEY: f64 = 10.0;
 /// Blocks are always read, checked and decompressed as a whole. This size is small enough for reads
 /// of single keys, and large enough for a good compression.
 const BLOCK_BYTES: usize = 8 << 10;
-/// The size of blocks in the families that prefer zstd. Their rows are mostly read in order.
+/// The size of blocks in the families whose rows are mostly read in order.
 const LARGE_BLOCK_BYTES: usize = 32 << 10;
 /// Higher levels hardly shrink ballots further, since signatures are most of what is left.
 pub(crate) const ZSTD_LEVEL: i32 = 1;
@@ -102,8 +102,7 @@ impl Family {
         matches!(self, Self::Ledger | Self::Ballots)
     }
 
-    /// Whether the family is [compressed](crate::compression) with zstd once that is allowed.
-    pub(crate) const fn prefers_zstd(self) -> bool {
+    const fn is_read_in_order(self) -> bool {
         matches!(self, Self::Ballots | Self::Audit)
     }
 }
@@ -196,7 +195,7 @@ impl Tuning {
     fn blocks(&self, family: Option<Family>) -> BlockBasedOptions {
         let mut blocks = BlockBasedOptions::default();
         blocks.set_block_cache(&self.cache);
-        blocks.set_block_size(match family.is_some_and(Family::prefers_zstd) {
+        blocks.set_block_size(match family.is_some_and(Family::is_read_in_order) {
             true => LARGE_BLOCK_BYTES,
             false => BLOCK_BYTES,
         });

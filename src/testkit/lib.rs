@@ -8,6 +8,7 @@
     reason = "only tests use it"
 )]
 
+pub mod files;
 mod genesis;
 mod keys;
 mod level;

@@ -12,7 +12,7 @@ use super::{
     RECORD_HEAD, SnapshotHeader, SnapshotInfo, ZSTD_VERSION, position,
 };
 use crate::compression::allows_zstd;
-use crate::schema::{Family, ZSTD_LEVEL};
+use crate::schema::ZSTD_LEVEL;
 use crate::state::{KEY_BYTES_MAX, VALUE_BYTES_MAX};
 use crate::view::StoreView;
 
@@ -33,15 +33,8 @@ pub enum SaveError {
 /// Writes the snapshot of a view to `sink`, which should be buffered. The caller must sync the file.
 pub fn write_snapshot(view: &StoreView, sink: impl Write) -> Result<SnapshotInfo, SaveError> {
     let header = SnapshotHeader::of(view)?.ok_or(SaveError::NothingApplied)?;
-    let allows_zstd = allows_zstd(&view.reader())?;
-    let version = if allows_zstd {
-        ZSTD_VERSION
-    } else {
-        LZ4_VERSION
-    };
-    let mut encoder = Encoder::begin(sink, version, header)?;
+    let mut encoder = Encoder::begin(sink, header, allows_zstd(&view.reader())?)?;
     for table in Table::ALL {
-        encoder.set_zstd(allows_zstd && Family::of(table).prefers_zstd())?;
         encoder.table(view, table)?;
     }
     encoder.finish()
@@ -58,26 +51,19 @@ struct Encoder<W> {
 }
 
 impl<W: Write> Encoder<W> {
-    fn begin(sink: W, version: u16, header: SnapshotHeader) -> Result<Self, SaveError> {
+    fn begin(sink: W, header: SnapshotHeader, uses_zstd: bool) -> Result<Self, SaveError> {
+        let version = if uses_zstd { ZSTD_VERSION } else { LZ4_VERSION };
         let mut sink = HashingWriter::new(sink);
         sink.write(&encode_header(version, &header)?)?;
         Ok(Self {
             sink,
             header,
             raw: Vec::with_capacity(CHUNK_BYTES),
-            uses_zstd: false,
+            uses_zstd,
             records: [0; Table::ALL.len()],
             chunks: 0,
             raw_bytes: 0,
         })
-    }
-
-    fn set_zstd(&mut self, uses_zstd: bool) -> io::Result<()> {
-        if uses_zstd != self.uses_zstd {
-            self.chunk()?;
-            self.uses_zstd = uses_zstd;
-        }
-        Ok(())
     }
 
     fn table(&mut self, view: &StoreView, table: Table) -> Result<(), SaveError> {

@@ -4,13 +4,13 @@ use std::fs;
 use std::path::Path;
 
 use aegis_crypto::{Typ, jws};
+use aegis_testkit::files::files_with;
 use aegis_testkit::secret;
 use reqwest::{Client, Method};
 use serde_json::{Value, json};
 
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, PATIENCE, client, eventually, read};
-use crate::erasures::files_with;
 use crate::four::Four;
 
 const CANARY: &str = "canary-91c4e07b";

@@ -1,10 +1,11 @@
 //! Erasing texts: a reason is in no file of any node afterwards, and no restore shows it again.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use aegis_crypto::Digest;
+use aegis_testkit::files::files_with;
 use aegis_testkit::rights;
 use serde_json::{Value, json};
 
@@ -16,12 +17,6 @@ use crate::four::Four;
 use crate::monitoring::project;
 
 const CANARY: &str = "canary-5f0e27c9d1";
-
-/// Returns the files below a folder that contain a text.
-pub fn files_with(dir: &Path, text: &str) -> String {
-    let found = Command::new("grep").args(["-rlaF", text]).arg(dir).output();
-    String::from_utf8(found.unwrap().stdout).unwrap()
-}
 
 fn level_four(command: &mut Command) {
     command

@@ -4,12 +4,12 @@ use std::fs;
 use std::process::Command;
 
 use aegis_crypto::{Digest, SecretKey, Typ, jws};
+use aegis_testkit::files::files_with;
 use serde_json::{Value, json};
 
 use crate::clocks::WrongClock;
 use crate::cluster::eventually;
 use crate::consent::lying_node::{LyingNode, fetch};
-use crate::erasures::files_with;
 use crate::four::Four;
 use crate::seal::{aegis, assert_fails, printed};
 

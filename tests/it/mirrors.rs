@@ -8,12 +8,12 @@ use std::collections::BTreeMap;
 use std::path::Path;
 use std::process::{Command, Output};
 
+use aegis_testkit::files::files_with;
 use reqwest::StatusCode;
 use serde_json::{Value, json};
 
 use crate::clocks::WrongClock;
 use crate::cluster::{PATIENCE, aegis_ok, client, eventually};
-use crate::erasures::files_with;
 use crate::four::Four;
 use crate::server::serve_all;
 use process::MirrorProcess;

@@ -1,25 +1,12 @@
 //! Removing deleted data from the files.
 
-use std::path::Path;
-use std::process::Command;
-
 use aegis_crypto::Digest;
 use aegis_ledger::{RowRange, Table};
 use aegis_storage::CleanError;
+use aegis_testkit::files::files_with;
 use bytes::Bytes;
 
 use crate::support::*;
-
-/// Returns the files below a folder that contain a text.
-fn files_with(dir: &Path, text: &str) -> Vec<String> {
-    let found = Command::new("grep")
-        .args(["-rlF", text])
-        .arg(dir)
-        .env("LC_ALL", "C")
-        .output();
-    let names = String::from_utf8(found.unwrap().stdout).unwrap();
-    names.lines().map(str::to_owned).collect()
-}
 
 fn all_rows() -> [RowRange; 2] {
     [Table::Texts, Table::Events].map(|table| RowRange::under(table, &[]))
@@ -48,7 +35,7 @@ fn a_cleaning_rewrites_only_the_files_with_the_erased_keys() {
     }
     store.clean(0, &[]).unwrap();
     let before = folder.db_files("sst");
-    assert_eq!(files_with(&folder.path(), canary).len(), 1);
+    assert_eq!(files_with(&folder.path(), canary).lines().count(), 1);
 
     let changes = [
         delete(Table::Ballots, &key),
@@ -58,7 +45,7 @@ fn a_cleaning_rewrites_only_the_files_with_the_erased_keys() {
     store
         .clean(0, &[RowRange::under(Table::Ballots, &key)])
         .unwrap();
-    assert_eq!(files_with(&folder.path(), canary), Vec::<String>::new());
+    assert_eq!(files_with(&folder.path(), canary), "");
     let after = folder.db_files("sst");
     let kept = before.iter().filter(|file| after.contains(file)).count();
     assert!(
@@ -95,7 +82,7 @@ fn a_deleted_text_is_in_no_file_after_the_cleaning() {
     drop(reader);
 
     store.clean(11, &all_rows()).unwrap();
-    assert_eq!(files_with(&folder.path(), canary), Vec::<String>::new());
+    assert_eq!(files_with(&folder.path(), canary), "");
     assert_eq!(read_all(&store), records(12..20));
     drop(store);
     assert_eq!(read_all(&folder.open()), records(12..20));
@@ -115,7 +102,7 @@ fn an_overwritten_event_is_in_no_file_after_the_cleaning() {
     let erased = [put(Table::Events, b"key", b"(erased)")];
     store.commit_state(&erased, &applied(1)).unwrap();
     store.clean(1, &all_rows()).unwrap();
-    assert_eq!(files_with(&folder.path(), canary), Vec::<String>::new());
+    assert_eq!(files_with(&folder.path(), canary), "");
 }
 
 #[test]
@@ -143,7 +130,7 @@ fn a_deleted_committee_record_is_in_no_file_after_the_cleaning() {
 
     store.clean_committee().unwrap();
     for secret in secrets {
-        assert_eq!(files_with(&folder.path(), secret), Vec::<String>::new());
+        assert_eq!(files_with(&folder.path(), secret), "");
     }
     drop(store);
     let kept = [("c", "2"), ("kept", "1")].map(|(key, value)| (key.into(), value.into()));
@@ -168,4 +155,30 @@ fn a_cleaning_that_would_go_below_the_floor_rewrites_nothing() {
     assert!(needed > floor + (1 << 20), "{needed}");
     assert_eq!(store.space_awaited_by_cleaning(), Some(needed));
     assert_eq!(folder.db_files("sst"), files);
+}
+
+#[test]
+fn a_text_in_a_compressed_file_is_found_until_the_cleaning() {
+    let (folder, canary) = (DataFolder::new(), "compressed canary 4d1e");
+    let store = folder.open();
+    append(&store, records(0..2));
+    let text = format!(
+        "{}{canary}",
+        (0..50)
+            .map(|n| Digest::of([n]).to_string())
+            .collect::<String>()
+    );
+    let rows = [
+        put(Table::IndexProgress, b"", b""),
+        put(Table::Texts, b"key", text.as_bytes()),
+    ];
+    store.commit_state(&rows, &applied(0)).unwrap();
+    store.clean(0, &[]).unwrap();
+    assert!(files_with(&folder.path(), canary).contains(".sst"));
+
+    store
+        .commit_state(&[put(Table::Texts, b"key", b"")], &applied(1))
+        .unwrap();
+    store.clean(1, &all_rows()).unwrap();
+    assert_eq!(files_with(&folder.path(), canary), "");
 }

@@ -8,7 +8,7 @@ use aegis_storage::{CreateError, FatalError, OpenError, Store};
 use bytes::Bytes;
 
 use crate::support::{
-    DataFolder, append, applied, flip, identity, put, read_all, records, save_vote,
+    DataFolder, append, applied, flip, identity, put, read_all, record, records, save_vote,
 };
 
 /// Creates a folder whose first entries are in table files, and whose last entries are only in the write-ahead log.
@@ -291,6 +291,33 @@ fn a_log_with_a_missing_entry_does_not_open() {
         folder.try_open(),
         Err(OpenError::LogHole { index: 42 })
     ));
+}
+
+#[test]
+fn a_start_leaves_only_old_applied_entries_to_be_checked_when_they_are_read() {
+    let large = "x".repeat(1 << 20);
+    for (applied_index, opens) in [(0, false), (2, true)] {
+        let folder = DataFolder::new();
+        let store = folder.open();
+        append(&store, (0..12).map(|index| record(index, &large)).collect());
+        store.commit_state(&[], &applied(applied_index)).unwrap();
+        drop(store);
+        folder.edit(|db| {
+            db.put_cf(&db.cf_handle("log").unwrap(), 1u64.to_be_bytes(), "damaged")
+                .unwrap()
+        });
+        match folder.try_open() {
+            Ok(store) => assert!(
+                opens
+                    && store.log_bounds().last == Some(11)
+                    && store.read_log(0..2, usize::MAX).is_err()
+            ),
+            Err(error) => assert!(
+                !opens && matches!(error, OpenError::LogDamaged { index: 1, .. }),
+                "{error}"
+            ),
+        }
+    }
 }
 
 #[test]

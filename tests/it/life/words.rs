@@ -86,11 +86,13 @@ fn is_carried_out(order: &Value) -> bool {
 /// Searches a file or a folder, in upper and lower case. The error has the places of the forbidden words.
 fn search(place: &Path, expected: &str, forbidden: &[String]) -> Result<(), String> {
     let pattern = format!("{expected}|{PRIVATE}|{ERASED}[0-9]{{7}}");
+    let clear = tempfile::NamedTempFile::with_prefix("decompressed").unwrap();
+    fs::write(&clear, aegis_testkit::files::decompressed(place)).unwrap();
     let mut grep = Command::new("grep");
     let found = grep
         .env("LC_ALL", "C")
         .args(["-rHaoiE", &pattern])
-        .arg(place)
+        .args([place, clear.path()])
         .output();
     let found = String::from_utf8(found.unwrap().stdout).unwrap();
     let found: BTreeSet<_> = found
