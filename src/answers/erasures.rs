@@ -71,7 +71,7 @@ pub struct Erasure {
     /// When the order was carried out or withdrawn, or null.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub ended_at: Option<Time>,
-    /// How many texts were erased, or how many ballots were deleted.
+    /// The number of erased texts, or of deleted ballots.
     pub texts: u64,
 }
 
@@ -107,7 +107,7 @@ pub struct BallotDeletion {
     /// The digest of the export that has the ballots.
     #[schema(value_type = String)]
     pub export: Digest,
-    /// When the cluster deleted them.
+    /// The time at which the cluster deleted them.
     #[schema(value_type = String, format = DateTime)]
     pub deleted_at: Time,
 }
@@ -325,12 +325,12 @@ pub struct BallotRetention {
     /// The id of the space, or null for `default`.
     #[schema(value_type = Option<String>)]
     pub space: Option<SpaceId>,
-    /// How many days after the end of voting the ballots are deleted, or null if they are kept for ever.
+    /// The number of days for which ballots are kept after the end of voting, or null if they are kept for ever.
     pub days: Option<u32>,
-    /// Who set the rule, or null.
+    /// The caller that set the rule, or null.
     #[schema(value_type = Option<String>)]
     pub set_by: Option<Text<Principal>>,
-    /// When the rule was set, or null.
+    /// The time at which the rule was set, or null.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub set_at: Option<Time>,
     /// The export that was recorded last, or null.

@@ -177,15 +177,23 @@ fn read(archive: &dyn Archive, reader: &ReadAccess, from: u64) -> Result<FeedPag
         EventsPage::Page { events, next } => (events, next),
     };
     let mut rendered = Vec::with_capacity(events.len());
-    for event in &events {
-        let space = query::space_of_event(archive, &event.kind)?;
+    // The events of a proposal mostly follow each other.
+    for run in events.chunk_by(|a, b| {
+        a.kind
+            .proposal()
+            .is_some_and(|no| b.kind.proposal() == Some(no))
+    }) {
+        let space = query::space_of_event(archive, &run[0].kind)?.map(Arc::new);
         // The proposals of a deleted space go before its events.
-        if space.as_ref().is_none_or(|space| !space.is_deleted) {
+        if space.as_ref().is_some_and(|space| space.is_deleted) {
+            continue;
+        }
+        for event in run {
             rendered.push(Rendered {
                 position: event.position,
                 text: render(archive, event)?.into(),
                 proposal: event.kind.proposal(),
-                space: space.map(Arc::new),
+                space: space.clone(),
             });
         }
     }

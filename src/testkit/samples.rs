@@ -20,12 +20,25 @@ pub struct Played {
 
 /// Carries out the sample of every operation in a private space, each on its own copy of a scene.
 pub fn played() -> Vec<Played> {
+    played_beside(0)
+}
+
+/// Like [`played`], in a cluster with this many other spaces.
+pub fn played_beside(other_spaces: u32) -> Vec<Played> {
+    let with_others = |statuses| {
+        (0..other_spaces).fold(Scene::new(SpaceNo::Board), |it, n| {
+            it.add_other_space(n, statuses)
+        })
+    };
+    let (new, used) = (
+        with_others(&[]),
+        with_others(&[Status::Draft, Status::Voting, Status::Approved]),
+    );
     let mut scenes = BTreeMap::new();
     let play = |operation: &'static OperationSpec| {
         let status = status_for(operation.kind);
         let scene = scenes.entry(status.map(Status::as_str)).or_insert_with(|| {
-            let scene = Scene::new(SpaceNo::Board);
-            status.into_iter().fold(scene, Scene::at)
+            status.map_or_else(|| new.again(), |status| used.again().at(status))
         });
         let mut before = scene.again();
         prepare(&mut before, operation.kind);
@@ -103,9 +116,9 @@ pub fn status_for(kind: &str) -> Option<Status> {
 pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
     let (place, proposal) = (scene.place, scene.proposal);
     let agent = scene.id(place, ITSELF);
-    let space: Name = name(place).parse().unwrap();
+    let space = place.name();
     // Each space has one order, in the order of the spaces.
-    let erasure = ErasureNo(1 + place as u64);
+    let erasure = ErasureNo(1 + u64::from(place.number()));
     let text = || MARK.to_owned();
     let key = secret(place.key(99)).public().into();
     let (attestation, proof) = (None, None);
@@ -135,7 +148,7 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             CalledOperation::Command(Command::IssueToken { agent, secret })
         }
         "revoke_token" => {
-            let token = TokenNo(1 + place as u64);
+            let token = TokenNo(1 + u64::from(place.number()));
             CalledOperation::Command(Command::RevokeToken { token })
         }
         "found_committee" => CalledOperation::Found,
@@ -313,11 +326,21 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
         }),
         "record_export" => {
             let closed = scene.world.view(proposal).record.closed;
-            let last_closing = closed.map_or(0, |it| u32::try_from(it.ordinal.0).unwrap());
+            let last_closing = closed
+                .as_ref()
+                .map_or(0, |it| u32::try_from(it.ordinal.0).unwrap());
+            let root = |ordinal| {
+                query::closing(&scene.world.tables, ordinal)
+                    .unwrap()
+                    .map(|it| it.ballots_root)
+            };
+            let closing = closed.map(|it| (it.ordinal, root(it.ordinal)));
             act(acts::RecordExport {
                 space,
                 digest: Digest::ZERO,
                 last_closing,
+                ballots_root: Some(acts::RecordExport::root(closing)),
+                after_closing: None,
             })
         }
         "delete_space" => act(acts::DeleteSpace { space }),

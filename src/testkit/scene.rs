@@ -72,18 +72,39 @@ pub enum TestCaller {
 }
 
 /// A space. Its number determines the key numbers of its agents.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SpaceNo {
-    Default = 0,
-    Board = 1,
-    Club = 2,
+    Default,
+    Board,
+    Club,
+    /// A space from [`Scene::add_other_space`].
+    Other(u32),
 }
 
 impl SpaceNo {
     const ALL: [Self; 3] = [Self::Default, Self::Board, Self::Club];
 
-    pub fn key(self, n: u32) -> u32 {
-        n + KEYS * self as u32
+    pub const fn number(self) -> u32 {
+        match self {
+            Self::Default => 0,
+            Self::Board => 1,
+            Self::Club => 2,
+            Self::Other(n) => 3 + n,
+        }
+    }
+
+    pub const fn key(self, n: u32) -> u32 {
+        n + KEYS * self.number()
+    }
+
+    pub fn name(self) -> Name {
+        let name = match self {
+            Self::Default => "default",
+            Self::Board => "board",
+            Self::Club => "club",
+            Self::Other(n) => &format!("other-{n}"),
+        };
+        name.parse().unwrap()
     }
 }
 
@@ -92,18 +113,10 @@ pub struct Scene {
     pub world: World,
     /// The space with the proposal.
     pub place: SpaceNo,
-    ids: BTreeMap<&'static str, SpaceId>,
+    ids: BTreeMap<SpaceNo, SpaceId>,
     pub proposal: ProposalNo,
     /// Whether every voter gives the opposite answer.
     pub is_reversed: bool,
-}
-
-pub fn name(place: SpaceNo) -> &'static str {
-    match place {
-        SpaceNo::Default => "default",
-        SpaceNo::Board => "board",
-        SpaceNo::Club => "club",
-    }
 }
 
 impl Scene {
@@ -141,16 +154,37 @@ impl Scene {
         scene
     }
 
+    /// Adds a space like the first three, with a delegation and with a proposal in each of these statuses.
+    pub fn add_other_space(mut self, n: u32, statuses: &[Status]) -> Self {
+        let (place, proposal, other) = (self.place, self.proposal, SpaceNo::Other(n));
+        self.populate(other);
+        let (scope, to) = (DelegationScope::All, self.id(other, ITSELF));
+        assert_eq!(
+            self.ask(
+                other,
+                TestCaller::Agent(MEMBER),
+                act(acts::Delegate { scope, to })
+            ),
+            DONE
+        );
+        self.place = other;
+        Self {
+            place,
+            proposal,
+            ..statuses.iter().copied().fold(self, Self::at)
+        }
+    }
+
     fn populate(&mut self, place: SpaceNo) {
         if place != SpaceNo::Default {
-            let space: Name = name(place).parse().unwrap();
+            let space = place.name();
             let public = false;
             self.admin(acts::CreateSpace {
                 space: space.clone(),
                 public,
             });
             let space = query::space(&self.world.tables, &space).unwrap().unwrap();
-            self.ids.insert(name(place), space.id);
+            self.ids.insert(place, space.id);
         }
         let registrations = (AUTHOR..STRANGER).map(|n| self.registration(place, n));
         let registrations = registrations.collect();
@@ -226,7 +260,7 @@ impl Scene {
     }
 
     pub fn id(&self, place: SpaceNo, n: u32) -> AgentId {
-        let id = match self.ids.get(name(place)) {
+        let id = match self.ids.get(&place) {
             Some(space) => format!("{space}.a{n}"),
             None => format!("a{n}"),
         };
@@ -251,7 +285,7 @@ impl Scene {
             "title": MARK, "description": MARK, "type": "decision", "content": {"text": MARK},
             "metadata": {"aegis": {"results": "at_end"}},
         });
-        if let Some(space) = self.ids.get(name(place)) {
+        if let Some(space) = self.ids.get(&place) {
             document["space"] = json!(space);
         }
         document

@@ -1,5 +1,8 @@
 //! A small cluster for tests: tables in memory, agents with keys, and a clock that tests control.
 
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
+
 use aegis_crypto::claims::{AgentType, CommandClaims, RegistrationClaims, VoteClaims};
 use aegis_crypto::{Committee, Digest, Fingerprint, Signatures, VerifiedSignatures};
 use aegis_ledger::*;
@@ -8,7 +11,7 @@ use crate::genesis::genesis_with;
 use crate::keys::*;
 use crate::level::{level_under_test, raising};
 use crate::statements::*;
-use crate::tables::Tables;
+use crate::tables::{CountedTables, Tables};
 
 /// A ledger with its tables, a clock and a log index.
 pub struct World {
@@ -18,6 +21,8 @@ pub struct World {
     pub index: u64,
     pub now: u64,
     pub events: Vec<EventKind>,
+    /// The number of rows that the entries have read since this copy was made.
+    pub rows_read: u64,
     /// The entries that were applied, if a test records them for a replay.
     pub log: Option<Log>,
     /// The answers to the entries in `log`.
@@ -64,6 +69,7 @@ impl World {
             tables: Tables::default(),
             index: 0,
             now: START_MS,
+            rows_read: 0,
             events: Vec::new(),
             log: None,
             answers: Vec::new(),
@@ -117,15 +123,17 @@ impl World {
             log.push((self.now, entry.clone()));
         }
         self.index += 1;
+        let counted = CountedTables {
+            tables: self.tables.clone(),
+            reads: Arc::default(),
+        };
         let applied = self
             .ledger
-            .apply(
-                &self.tables,
-                LogIndex(self.index),
-                LedgerTime(self.now),
-                entry,
-            )
+            .apply(&counted, LogIndex(self.index), LedgerTime(self.now), entry)
             .unwrap();
+        self.rows_read += counted.reads.load(Ordering::SeqCst);
+        // Otherwise the next write would copy all rows.
+        drop(counted);
         for Change { table, value, .. } in &applied.changes {
             let is_known = value.is_none() || table.level() <= self.level();
             assert!(is_known, "{table:?} has a row at level {}", self.level());
@@ -358,6 +366,7 @@ impl World {
             ledger: Ledger::load(&self.tables, &self.genesis).unwrap(),
             tables: self.tables.clone(),
             events: Vec::new(),
+            rows_read: 0,
             log: None,
             answers: Vec::new(),
             ..*self
@@ -457,5 +466,5 @@ pub fn accept_all_signatures() -> Signatures {
 
         fn remember(&self, _: Fingerprint) {}
     }
-    Signatures::of(std::sync::Arc::new(TrustedSignatures))
+    Signatures::of(Arc::new(TrustedSignatures))
 }

@@ -58,7 +58,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     };
     let view = call.read(parameters.finish()?).await?;
     // These readers verify the log, so they also get the entries of deleted spaces, which have only ids and digests.
-    let (index, sees_all) = (view.index, call.read_access().sees_all());
+    let sees_all = call.read_access().sees_all();
     let read = move |archive: &dyn Archive| {
         let found = query::audit(archive, first, page.limit)?;
         let body = |entry: AuditEntry| {
@@ -73,8 +73,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
             next_cursor: found.next.map(|seq| encode(&AuditSeq(seq))),
         })
     };
-    let list = call.off_thread(view, read).await;
-    Ok(Reply::json(&list.map_err(|problem| problem.at(index))?).at(index))
+    call.answer_from(view, read).await
 }
 
 /// Verify the audit log

@@ -263,15 +263,8 @@ pub(crate) async fn of_agent(call: &Call) -> HandlerResult {
         entries(archive, found.items, found.next, |vote| vote)
     };
     let view = call.read(parameters.finish()?).await?;
-    let (index, left_out) = (
-        view.index,
-        LeftOut::read(&*view.archive, &call.read_access())?,
-    );
-    let list = call
-        .off_thread(view, read)
-        .await
-        .map_err(|problem| problem.at(index))?;
-    Ok(left_out.add_to(Reply::json(&list).at(index)))
+    let left_out = LeftOut::read(&*view.archive, &call.read_access())?;
+    Ok(left_out.add_to(call.answer_from(view, read).await?))
 }
 
 /// List an agent's open votes

@@ -258,7 +258,14 @@ impl Call {
         consistency: Consistency,
         read: impl FnOnce(&dyn Archive) -> Result<T, Problem> + Send + 'static,
     ) -> HandlerResult {
-        let view = self.read(consistency).await?;
+        self.answer_from(self.read(consistency).await?, read).await
+    }
+
+    pub(crate) async fn answer_from<T: Serialize + Send + 'static>(
+        &self,
+        view: LedgerView,
+        read: impl FnOnce(&dyn Archive) -> Result<T, Problem> + Send + 'static,
+    ) -> HandlerResult {
         let index = view.index;
         let found = self.off_thread(view, read).await;
         let found = found.map_err(|problem| problem.at(index))?;

@@ -132,6 +132,8 @@ async fn routes_for_deleted_ballots_name_the_export() {
         status == 200 && text.contains("The ballots were deleted") && text.contains(&digest),
         "{text}"
     );
+    let (_, text) = page(world, "/export", &cookie).await;
+    assert!(text.contains("whose ballots were deleted: 1."), "{text}");
     for path in ["/", "/decisions", "/minutes", "/outcomes", "/export.zip"] {
         let reply = world
             .get(&format!("/{path}"))

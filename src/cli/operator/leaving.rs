@@ -1,23 +1,29 @@
 //! `aegis space record-export` and `aegis space delete`: the steps with which a space gives up its data.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_answers::export::{BUNDLE, CERTIFICATE, DECISIONS, VOTES, of_proposal, proof_name};
+use aegis_answers::export::{CERTIFICATE, DECISIONS, VOTES, of_closing, of_proposal, proof_name};
 use aegis_answers::results::{self, Decision};
+use aegis_answers::votes::VoteEntry;
 use aegis_client::{ActReceipt, Client};
+use aegis_crypto::{Digest, merkle};
 use aegis_explain::time::local;
 use aegis_ledger::acts::{DeleteSpace, RecordExport};
-use aegis_ledger::{DEFAULT_SPACE, Name, ProposalNo};
+use aegis_ledger::{DEFAULT_SPACE, Name, Ordinal, ProposalNo};
 
 use crate::auditor::export::folder::ExportFolder;
 use crate::auditor::export::{self, ExportArgs};
-use crate::auditor::verify::export::verified_digest;
+use crate::auditor::verify::export::{VerifiedExport, verify_silently};
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::operator::agent::done;
 use crate::terminal::failure::{Exit, Failure};
 use crate::voter::acts::give;
 
+/// The number of decisions that one statement adds to the recorded export.
+const DECISIONS_PER_STATEMENT: usize = 1_000;
+
+/// The ledger compares the ballots in the folder with its own, so a node cannot have ballots deleted that it has left out.
 pub(super) async fn record_export(
     context: &mut Context<'_>,
     client: &Client,
@@ -27,7 +33,7 @@ pub(super) async fn record_export(
     let (space, folder) = (client.in_space(&args.name), ExportFolder(&args.dir));
     let trust = export::trust(&space, args).await?;
     let has_committee = space.has_committee(&trust.genesis).await?;
-    let digest = verified_digest(
+    let verified = verify_silently(
         &mut context.console,
         folder,
         trust.genesis,
@@ -43,27 +49,56 @@ pub(super) async fn record_export(
         .read_all(&results::DECISIONS.target().largest_pages())
         .await?;
     listed.sort_by_key(|decision| decision.ordinal);
-    let covered = Coverage::read(folder, has_committee)?
-        .count(&space, &listed)
-        .await?;
-    let Some(last) = listed[..covered].last() else {
-        let what = match listed.first() {
-            Some(first) => format!(
-                "the export lacks the ballots of {}, the oldest decision",
-                first.proposal_id
-            ),
+    let rules = space.retention_rules().await?.value.ballots;
+    let recorded = rules
+        .into_iter()
+        .find(|rule| rule.space == trust.space)
+        .and_then(|rule| rule.export);
+    let mut after = recorded.map_or(0, |export| export.last_closing);
+    let (digest, coverage) = (
+        verified.digest,
+        Coverage::read(folder, &verified, has_committee)?,
+    );
+    let covered = listed
+        .iter()
+        .take_while(|it| coverage.includes(it, after))
+        .count();
+    // An older folder must not replace the recorded export.
+    let lacking = listed
+        .get(covered)
+        .filter(|it| covered == 0 || it.ordinal <= after);
+    if listed.is_empty() || lacking.is_some() {
+        let what = match lacking {
+            Some(lacking) => format!("the export lacks the ballots of {}", lacking.proposal_id),
             None => "the space has no decision yet".to_owned(),
         };
         return Err(Failure::say(Exit::Failed, what)
             .advise("run `aegis space export` again after the next decision"));
+    }
+    let mut added = &listed[listed.partition_point(|it| it.ordinal <= after)..covered];
+    let answer = loop {
+        let (next, rest) = added.split_at(added.len().min(DECISIONS_PER_STATEMENT));
+        let last = next.last().unwrap_or(&listed[covered - 1]).ordinal;
+        let roots = next
+            .iter()
+            .map(|it| Ok((Ordinal(it.ordinal), coverage.ballots_root(it)?)));
+        let number =
+            |ordinal: u64| u32::try_from(ordinal).map_err(Failure::context("the last closing"));
+        let act = RecordExport {
+            space: args.name.clone(),
+            digest,
+            last_closing: number(last)?,
+            ballots_root: Some(RecordExport::root(
+                roots.collect::<Result<Vec<_>, Failure>>()?,
+            )),
+            after_closing: Some(number(after)?),
+        };
+        let answer = give(context, client, by, act.into()).await?;
+        if rest.is_empty() {
+            break answer;
+        }
+        (after, added) = (last, rest);
     };
-    let last_closing = u32::try_from(last.ordinal).map_err(Failure::context("the last closing"))?;
-    let act = RecordExport {
-        space: args.name.clone(),
-        digest,
-        last_closing,
-    };
-    let answer = give(context, client, by, act.into()).await?;
     let words = format_args!(
         "Recorded the export {digest}.\nIt has the first {covered} of {} decisions. A rule of retention can now delete \
          their ballots, so keep copies of the folder.",
@@ -77,7 +112,8 @@ struct Coverage<'f> {
     folder: ExportFolder<'f>,
     /// The ordinal and the log index of each closing.
     closings: BTreeSet<(u64, u64)>,
-    bundled: BTreeSet<(ProposalNo, u32)>,
+    /// The root over the ballots of each round with a bundle.
+    bundled: BTreeMap<(ProposalNo, u32), Digest>,
     /// The rounds with a certificate, but without a bundle.
     certified: BTreeSet<(ProposalNo, u32)>,
     /// The ordinal up to which a closing without a certificate will never get one.
@@ -85,46 +121,64 @@ struct Coverage<'f> {
 }
 
 impl<'f> Coverage<'f> {
-    fn read(folder: ExportFolder<'f>, has_committee: bool) -> Result<Self, Failure> {
+    fn read(
+        folder: ExportFolder<'f>,
+        verified: &VerifiedExport,
+        has_committee: bool,
+    ) -> Result<Self, Failure> {
         let exported = folder.lines::<Decision>(DECISIONS)?;
-        let rounds = |end: &str| {
-            let proven = exported
-                .iter()
-                .filter(|it| folder.has(&proof_name(it, end)));
-            proven.map(|it| (*it.proposal_id, it.round)).collect()
-        };
+        let bundled = exported.iter().filter_map(|it| {
+            let root =
+                verified
+                    .ballots_roots
+                    .get(&of_closing(*it.proposal_id, it.ordinal, it.index))?;
+            Some((round_of(it), *root))
+        });
+        let certified = exported
+            .iter()
+            .filter(|it| folder.has(&proof_name(it, CERTIFICATE)));
         let settled = exported.iter().filter(|it| it.certified || !has_committee);
         Ok(Self {
             folder,
             closings: exported.iter().map(|it| (it.ordinal, it.index)).collect(),
-            bundled: rounds(BUNDLE),
-            certified: rounds(CERTIFICATE),
+            bundled: bundled.collect(),
+            certified: certified.map(round_of).collect(),
             settled: settled.map(|it| it.ordinal).max().unwrap_or(0),
         })
     }
 
-    /// Returns the number of decisions before the first one whose ballots only the cluster has.
-    async fn count(&self, client: &Client, listed: &[Decision]) -> Result<usize, Failure> {
-        for (count, decision) in listed.iter().enumerate() {
-            let (no, round) = (
-                *decision.proposal_id,
-                (*decision.proposal_id, decision.round),
-            );
-            let is_final = match decision.certified {
-                true => self.bundled.contains(&round) || self.certified.contains(&round),
-                false => decision.ordinal <= self.settled,
-            };
-            let is_covered = is_final
-                && self.closings.contains(&(decision.ordinal, decision.index))
-                && (self.bundled.contains(&round)
-                    || self.folder.has(&of_proposal(no, VOTES))
-                    || client.proposal(no).await?.state.ballots_deleted.is_some());
-            if !is_covered {
-                return Ok(count);
-            }
-        }
-        Ok(listed.len())
+    /// Returns true if the export has a decision in its final form. It need not have ballots up to the closing `recorded`,
+    /// since those are in an earlier export.
+    fn includes(&self, decision: &Decision, recorded: u64) -> bool {
+        let is_bundled = self.bundled.contains_key(&round_of(decision));
+        let is_final = match decision.certified {
+            true => is_bundled || self.certified.contains(&round_of(decision)),
+            false => decision.ordinal <= self.settled,
+        };
+        let has_ballots = is_bundled || self.folder.has(&of_proposal(*decision.proposal_id, VOTES));
+        is_final
+            && self.closings.contains(&(decision.ordinal, decision.index))
+            && (has_ballots || decision.ordinal <= recorded)
     }
+
+    /// Returns the root over the ballots that the folder has of a decision's round, or `None` if nobody has voted.
+    fn ballots_root(&self, decision: &Decision) -> Result<Option<Digest>, Failure> {
+        if decision.votes.total == 0 {
+            return Ok(None);
+        }
+        if let Some(root) = self.bundled.get(&round_of(decision)) {
+            return Ok(Some(*root));
+        }
+        let votes = self
+            .folder
+            .lines::<VoteEntry>(&of_proposal(*decision.proposal_id, VOTES))?;
+        let of_round = votes.iter().filter(|vote| vote.round == decision.round);
+        Ok(Some(merkle::root(of_round.map(|vote| &vote.signature))))
+    }
+}
+
+fn round_of(decision: &Decision) -> (ProposalNo, u32) {
+    (*decision.proposal_id, decision.round)
 }
 
 pub(super) async fn delete(

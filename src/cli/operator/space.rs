@@ -433,9 +433,13 @@ async fn show(
     // Older nodes do not have this route.
     let size = match client.read(&spaces::SIZE.of(&space.space)).await {
         Err(error) if error.refusal() == Some("not_found") => return Ok(()),
-        size => size?.value,
+        Ok(size) => size.value.stored_bytes,
+        Err(error) => context
+            .console
+            .warn(format_args!("the stored bytes are unknown: {error}"))
+            .map(|()| None)?,
     };
-    if let Some(bytes) = size.stored_bytes {
+    if let Some(bytes) = size {
         context.console.line(format_args!(
             "{:<16}{bytes} bytes before compression",
             "stored"

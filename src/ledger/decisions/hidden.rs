@@ -68,6 +68,10 @@ impl HiddenRounds {
             has_closed: record.closed.is_some() || from_round < record.round,
         }))
     }
+
+    pub(crate) const fn contains(self, round: u32) -> bool {
+        round >= self.from_round
+    }
 }
 
 /// Whether voting has ended with this closing, so the answers are public.
@@ -131,7 +135,7 @@ impl<'a> HiddenAnswerFilter<'a> {
                 let is_hidden = match closing {
                     Some(closing) => {
                         let hidden = self.hidden(closing.proposal)?;
-                        hidden.is_some_and(|hidden| closing.round >= hidden.from_round)
+                        hidden.is_some_and(|hidden| hidden.contains(closing.round))
                     }
                     None => false,
                 };

@@ -1,20 +1,14 @@
 //! The rule that orders the deletion of a space's old ballots, once they are in an export.
 
-use aegis_crypto::Digest;
-
 use super::DAY_S;
 use crate::authority::operation::{Caller, Operation, OperationSpec, input};
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{ErasureSubject, OldBallots};
 use crate::refusals::answer::Receipt;
-use crate::refusals::deletion::DeletionFault;
 use crate::refusals::reason::Reason;
-use crate::refusals::refusal::Refusal;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{
-    BallotRetentionRecord, BallotRule, ClosingRecord, RecordedExport, key,
-};
+use crate::tables::record::{BallotRetentionRecord, BallotRule, ClosingRecord, key};
 use crate::tables::space_index::IndexedRange;
 use crate::tables::table::Table;
 use crate::tables::transaction::{CommandResult, Transaction};
@@ -62,69 +56,6 @@ impl Operation for SetBallotRetention {
         let retention = BallotRetentionRecord {
             rule: self.days.map(|days| BallotRule { days, by, at }),
             next: Ordinal(1),
-            next_at: Some(tx.time),
-            ..ledger.ballot_retention(space)
-        };
-        ledger.erasures.ballot_rules.keep(tx, retention);
-        Ok(Receipt::Done)
-    }
-}
-
-input! {
-    /// Record that an export has the ballots of a space
-    ///
-    /// A rule of retention may then delete the ballots of the decisions up to this closing. The ledger cannot read the
-    /// export, so use `aegis space record-export`, which verifies it first.
-    RecordExport {
-        /// The space.
-        space: Name,
-        /// The digest of the export.
-        digest: Digest,
-        /// The ordinal of the newest closing in the export.
-        last_closing: u32,
-    }
-}
-
-impl Operation for RecordExport {
-    const DECLARED: OperationSpec = OperationSpec {
-        level: Level::Seven,
-        role: Some(Role::Owner),
-        ..OperationSpec::new::<Self>(
-            "record_export",
-            "POST /spaces/{id}/exports",
-            AuthorizedGroup::Administrator,
-            AfterRestore::Harmless,
-        )
-    };
-
-    fn carry_out(
-        self,
-        ledger: &mut Ledger,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-    ) -> CommandResult {
-        let space = owned_space::<Self>(
-            ledger,
-            tx,
-            caller,
-            &self.space,
-            DeletionFault::RecordExport.into(),
-        )?;
-        let last_closing = Ordinal(self.last_closing.into());
-        let closing = tx.read::<ClosingRecord>(&key::number(last_closing.0))?;
-        let space_of_closing = closing.map(|it| tx.space_of(it.proposal)).transpose()?;
-        if space_of_closing.as_ref() != Some(&space) {
-            let reason = Reason::from(DeletionFault::NoSuchClosing(last_closing));
-            return Err(Refusal::invalid("last_closing", reason).into());
-        }
-        let export = RecordedExport {
-            digest: self.digest,
-            last_closing,
-            by: caller.by.clone(),
-            at: tx.time,
-        };
-        let retention = BallotRetentionRecord {
-            export: Some(export),
             next_at: Some(tx.time),
             ..ledger.ballot_retention(space)
         };

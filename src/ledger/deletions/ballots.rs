@@ -10,15 +10,17 @@ use crate::decisions::hidden::HiddenRounds;
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{ErasureProgress, OldBallots};
 use crate::tables::archive::{ArchiveError, ScanOrder, last_number};
+use crate::tables::events::as_u64;
 use crate::tables::record::{
     AnswersRecord, BallotRecord, ClosingRecord, DeletedBallots, ProposalRecord, Record as _,
-    SignerUse, key,
+    RecordedExport, SignerUse, key,
 };
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{Ordinal, ProposalNo, SpaceId, VoteId};
 use crate::types::kinds::ProposalType;
 use crate::types::lifecycle::Status;
+use crate::types::principal::Principal;
 
 /// The most closings that a log entry checks.
 const CLOSINGS_PER_ENTRY: usize = 64;
@@ -78,7 +80,7 @@ impl Ledger {
                 BallotFate::Deleted => {
                     let count =
                         self.delete_from_decision(tx, old, closing.proposal, &mut at.ballot, room)?;
-                    *deleted = deleted.saturating_add(u64::try_from(count).unwrap_or(u64::MAX));
+                    *deleted = deleted.saturating_add(as_u64(count));
                     room = room.saturating_sub(count);
                 }
                 BallotFate::KeptForNow => {
@@ -150,6 +152,14 @@ impl Ledger {
             None => {
                 let mut retention = self.ballot_retention(old.space.clone());
                 retention.decisions = retention.decisions.saturating_add(1);
+                // A restored snapshot may be older than the export for which the order was given.
+                let recorded = retention.export.filter(|it| it.last_closing >= old.last);
+                retention.export = recorded.or(Some(RecordedExport {
+                    digest: old.export,
+                    last_closing: old.last,
+                    by: Principal::System,
+                    at: tx.time,
+                }));
                 self.erasures.ballot_rules.keep(tx, retention);
                 DeletedBallots {
                     export: old.export,

@@ -6,6 +6,7 @@
 mod ballot_rule;
 mod ballots;
 mod events;
+mod export;
 mod space;
 mod space_order;
 
@@ -22,7 +23,8 @@ use crate::texts::orders::ERASURE_DELAY_S;
 use crate::types::codec;
 use crate::types::ids::ErasureNo;
 
-pub use ballot_rule::{RecordExport, SetBallotRetention};
+pub use ballot_rule::SetBallotRetention;
+pub use export::RecordExport;
 pub use space_order::DeleteSpace;
 pub(crate) use space_order::dependent_of;
 

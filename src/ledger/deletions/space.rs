@@ -15,6 +15,7 @@ use crate::indexing::owner::{RowKey, RowOwner};
 use crate::memory::state::Ledger;
 use crate::memory::state::erasures::{ERASED, ErasureProgress};
 use crate::tables::archive::{ArchiveError, ScanOrder, last_number};
+use crate::tables::events::as_u64;
 use crate::tables::record::{
     AgentRecord, JointKeyRecord, Record as _, TokenHolder, TokenRecord, UncertifiedRecord, key,
 };
@@ -295,7 +296,7 @@ impl Ledger {
                     let count = self
                         .delete_ballots(tx, Some(space), no, &mut at.ballot, room)?
                         .len();
-                    *ballots = ballots.saturating_add(u64::try_from(count).unwrap_or(u64::MAX));
+                    *ballots = ballots.saturating_add(as_u64(count));
                     room = room.saturating_sub(count);
                     if !delete_rows(tx, RowKey::Proposal, row_key, &mut room)? {
                         break;

@@ -35,4 +35,12 @@ pub enum DeletionFault {
         proposal: ProposalNo,
         export: Digest,
     },
+    #[error("no recorded export reaches closing {0}")]
+    NotExported(Ordinal),
+    #[error("one statement can add at most {0} closings")]
+    TooManyClosings(u64),
+    #[error(
+        "the export lacks decisions or ballots that the ledger has; export the space from another node into a new folder"
+    )]
+    IncompleteExport,
 }

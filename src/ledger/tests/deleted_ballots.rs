@@ -1,6 +1,6 @@
 //! The retention of ballots.
 
-use aegis_crypto::Digest;
+use aegis_crypto::{Digest, merkle};
 use aegis_ledger::*;
 use aegis_testkit::*;
 use serde_json::json;
@@ -28,6 +28,8 @@ fn record_export(world: &mut World, space: &str, last_closing: u64) -> Result<Re
         space: name(space),
         digest: Digest::of(EXPORT),
         last_closing,
+        ballots_root: None,
+        after_closing: None,
     };
     world.act(Principal::Administrator, act.into())
 }
@@ -36,6 +38,52 @@ fn record_export(world: &mut World, space: &str, last_closing: u64) -> Result<Re
 fn expire_all(world: &mut World) {
     keep_for(world, DEFAULT_SPACE, Some(7));
     record_export(world, DEFAULT_SPACE, world.ledger.core().closings).unwrap();
+}
+
+/// Checks that the ledger accepts the ballots that a reader sees as a complete export, unless some are deleted.
+pub fn check_exports(mut world: World) {
+    settle(&mut world);
+    if world.tables.rows(Table::DeletedBallots) > 0 {
+        return;
+    }
+    let board = query::space(&world.tables, &name("board")).unwrap();
+    for (space, id) in board
+        .map(|it| (it.name, Some(it.id)))
+        .into_iter()
+        .chain([(name(DEFAULT_SPACE), None)])
+    {
+        let only = Some(id);
+        let view = Visible::new(
+            Box::new(world.tables.clone()),
+            ReadAccess {
+                only,
+                ..ReadAccess::everything()
+            },
+        );
+        let closings = query::closings(&view, None, 1_000).unwrap().items;
+        let Some((last, _)) = closings.first() else {
+            continue;
+        };
+        let roots = closings.iter().rev().map(|(ordinal, closing)| {
+            let ballots = query::ballots(&view, closing.proposal, None, 1_000)
+                .unwrap()
+                .items;
+            let of_round = ballots.iter().filter(|(_, it)| it.round == closing.round);
+            (
+                *ordinal,
+                (closing.tally.heads_cast() > 0)
+                    .then(|| merkle::root(of_round.map(|(_, it)| &it.jws))),
+            )
+        });
+        let act = acts::RecordExport {
+            space,
+            digest: Digest::ZERO,
+            last_closing: last.0.try_into().unwrap(),
+            ballots_root: Some(acts::RecordExport::root(roots)),
+            after_closing: None,
+        };
+        world.act(Principal::Administrator, act.into()).unwrap();
+    }
 }
 
 fn with_reason(world: &World, voter: u32, no: ProposalNo) -> Ballot {
@@ -477,6 +525,8 @@ fn a_restore_repeats_a_deletion_and_keeps_the_ballots_of_new_closings() {
     let mut repeated = snapshot.again();
     assert_eq!(restore_orders(&mut repeated, &all_orders(&world)), 1);
     assert!(!has_ballots(&repeated, old));
+    let retention = query::ballot_retention(&repeated.tables, None).unwrap();
+    assert_eq!(retention.unwrap().export.unwrap().last_closing, Ordinal(1));
 
     keep_for(&mut snapshot, DEFAULT_SPACE, Some(7));
     assert_eq!(restore_orders(&mut snapshot, &waiting), 1);
@@ -492,5 +542,86 @@ fn a_restore_repeats_a_deletion_and_keeps_the_ballots_of_new_closings() {
     assert_eq!(
         [old, new].map(|no| has_ballots(&snapshot, no)),
         [false, true]
+    );
+}
+
+#[test]
+fn an_export_that_lacks_a_decision_or_a_ballot_is_not_recorded() {
+    let mut world = World::at(Level::LATEST).and_agents(3);
+    let first = decided(&mut world, 3);
+    let proposal = world
+        .propose_with(json!({"metadata": {"aegis": {"results": "at_end"}}}))
+        .unwrap();
+    world.cast(1, proposal, Choice::For).unwrap();
+    world
+        .admin(Command::Step {
+            proposal,
+            step: Step::Cancel,
+        })
+        .unwrap();
+    let third = decided(&mut world, 3);
+    let exported = |ordinal, no, count| {
+        let ballots = query::ballots(&world.tables, no, None, count)
+            .unwrap()
+            .items;
+        (
+            Ordinal(ordinal),
+            Some(merkle::root(ballots.iter().map(|(_, it)| &it.jws))),
+        )
+    };
+    let (first, short, third) = (
+        exported(1, first, 3),
+        exported(1, first, 2),
+        exported(3, third, 3),
+    );
+    let mut record = |after_closing, last_closing, closings: &[_]| {
+        let act = acts::RecordExport {
+            space: name(DEFAULT_SPACE),
+            digest: Digest::of(EXPORT),
+            last_closing,
+            ballots_root: Some(acts::RecordExport::root(closings.to_vec())),
+            after_closing,
+        };
+        world
+            .act(Principal::Administrator, act.into())
+            .map_or_else(|it| it.to_string(), |_| String::new())
+    };
+    for closings in [&[third][..], &[short, third], &[(first.0, None), third]] {
+        assert!(record(None, 3, closings).contains("the export lacks"));
+    }
+    assert!(record(Some(1), 3, &[third]).contains("no recorded export reaches closing 1"));
+    assert_eq!(record(None, 1, &[first]), "");
+    assert_eq!(record(Some(1), 3, &[third]), "");
+}
+
+#[test]
+fn an_old_snapshot_rises_only_for_a_deletion_that_concerns_it() {
+    let empty = World::at(Level::Six).and_agents(3);
+    let mut snapshot = empty.again();
+    decided(&mut snapshot, 3);
+    let mut world = snapshot.again().at_least(Level::LATEST);
+    settle(&mut world);
+    after_days(&mut world, 10);
+    expire_all(&mut world);
+    settle(&mut world);
+    let waiting = all_orders(&world);
+    world
+        .act(
+            Principal::Administrator,
+            acts::WithdrawErasure {
+                erasure: ErasureNo(1),
+            }
+            .into(),
+        )
+        .unwrap();
+    let withdrawn = [waiting.clone(), all_orders(&world)].concat();
+    let level = |it: &World, orders| it.ledger.orders_to_restore(&it.tables, orders).unwrap().0;
+    assert_eq!(
+        [
+            level(&snapshot, &waiting),
+            level(&snapshot, &withdrawn),
+            level(&empty, &waiting)
+        ],
+        [Level::Seven, Level::One, Level::One]
     );
 }

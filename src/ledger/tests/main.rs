@@ -17,6 +17,7 @@ mod changes;
 mod clocks;
 mod committee;
 mod contested;
+mod costs;
 mod crowds;
 mod deciders;
 mod decisions;

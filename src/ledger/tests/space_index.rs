@@ -112,7 +112,7 @@ pub fn add_space(world: &mut World, first: u32, public: bool) -> [AgentId; 2] {
         space: space.clone(),
         public,
     };
-    world.admin(Command::Act(create.into())).unwrap();
+    world.act(Principal::Administrator, create.into()).unwrap();
     let space = query::space(&world.tables, &space).unwrap().unwrap().id;
     [first, first + 1].map(|n| {
         let id: AgentId = format!("{space}.a{n}").parse().unwrap();
@@ -120,6 +120,7 @@ pub fn add_space(world: &mut World, first: u32, public: bool) -> [AgentId; 2] {
             id: Some(id.clone()),
             ..unattested(n)
         };
+        let registration = attest(&world.genesis, registration, n);
         world.register(vec![registration]).remove(0).unwrap();
         id
     })

@@ -13,6 +13,7 @@ use crate::tables::archive::{Archive, ArchiveError, Change};
 use crate::tables::record::key;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{ErasureNo, LedgerTime, LogIndex, Ordinal};
+use crate::types::level::Level;
 
 impl ErasureRecord {
     /// Returns true if the order was carried out, or if it has erased texts and nobody has stopped it.
@@ -69,6 +70,35 @@ fn known(
 }
 
 impl Ledger {
+    /// Returns the lowest level at which `orders` can be restored, and those of them that matter. A deletion does not matter
+    /// if the snapshot lacks its subject, or if it was withdrawn and the snapshot's level has no deletions.
+    ///
+    /// # Errors
+    /// Fails if the archive cannot be read.
+    pub fn orders_to_restore(
+        &self,
+        archive: &dyn Archive,
+        orders: &[(ErasureNo, ErasureRecord)],
+    ) -> Result<(Level, Vec<(ErasureNo, ErasureRecord)>), ArchiveError> {
+        let (tx, mut level, mut kept) = (Transaction::reading(archive), Level::One, Vec::new());
+        for (no, order) in latest(orders, self.core.closings) {
+            let needed = if order.subject.is_deletion() {
+                Level::Seven
+            } else {
+                Level::Four
+            };
+            let is_void =
+                matches!(order.state, ErasureState::Withdrawn(_)) && self.core.level < needed;
+            if !order.subject.is_deletion()
+                || (!is_void && self.has_subject(&tx, &order.subject)?)
+            {
+                level = level.max(needed);
+                kept.push((no, order));
+            }
+        }
+        Ok((level, kept))
+    }
+
     /// Adds those `orders` that were carried out after the snapshot `archive` was made. The next ticks carry them out
     /// again, until [`Ledger::has_texts_to_erase`] returns false. The cluster must be at level 4, and for deletions at
     /// level 7. Returns the changes, and the orders that were added.

@@ -1,30 +1,18 @@
 //! An old cluster indexes its rows, deletes old ballots and deletes a space, with crashes and a restore in between.
 
 use std::fs;
-use std::path::Path;
 use std::time::Duration;
 
+use aegis_crypto::Digest;
 use aegis_simulation::cluster::{Cluster, proposal};
 use aegis_simulation::invariants::Invariants;
+use aegis_testkit::files::files_with;
 use serde_json::{Value, json};
 
-use crate::support::assert_tables_agree;
+use crate::support::{assert_tables_agree, begun};
 
 const DAY: Duration = Duration::from_secs(86_400);
 const WORD: &str = "Xylophone9f27";
-
-fn files_with_word(path: &Path) -> Vec<String> {
-    let Ok(entries) = fs::read_dir(path) else {
-        let bytes = fs::read(path).unwrap_or_default();
-        let has_word = bytes
-            .windows(WORD.len())
-            .any(|part| part == WORD.as_bytes());
-        return Vec::from_iter(has_word.then(|| path.display().to_string()));
-    };
-    entries
-        .flat_map(|entry| files_with_word(&entry.unwrap().path()))
-        .collect()
-}
 
 fn order(cluster: &mut Cluster, id: u64, number: u32) -> Option<Value> {
     Some(
@@ -123,7 +111,7 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
         let is_clean = |it: &mut Cluster| {
             it.ids()
                 .iter()
-                .all(|id| files_with_word(&it.file(*id, "store")).is_empty())
+                .all(|id| files_with(&it.file(*id, "store"), WORD).is_empty())
         };
         cluster.until("no file has the word", |it| is_clean(it).then_some(()));
         cluster.cli_ok("audit verify");
@@ -161,4 +149,52 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
 
     restore(&mut cluster, "level-6");
     cluster.get(1, "/spaces/club").is(404);
+}
+
+#[test]
+fn a_node_cannot_have_ballots_deleted_that_it_has_left_out_of_an_export() {
+    let mut cluster = begun(Cluster::of(1));
+    let roof = cluster.decide(1, "Roof");
+    for (title, results) in [("Hidden", "at_end"), ("Shown", "always")] {
+        let mut document = proposal(title, 3_600);
+        document["metadata"] = json!({"aegis": {"results": results}});
+        let id = cluster.post(1, "/proposals", &document).is(201)["proposal_id"]
+            .as_str()
+            .unwrap()
+            .to_owned();
+        let terms = cluster.ballot(1, &id);
+        cluster.vote(1, &terms, 1, "for").is(201);
+        cluster.cli_ok(&format!("proposals cancel {id}"));
+    }
+    cluster.cli_ok("space export default --dir lied");
+    let name = format!("lied/proposals/{roof}/votes.jsonl");
+    let votes = cluster.read(&name);
+    let fewer = votes.split_once('\n').unwrap().1;
+    let manifest = cluster.read("lied/SHA256SUMS").replace(
+        &Digest::of(&votes).to_string(),
+        &Digest::of(fewer).to_string(),
+    );
+    fs::write(cluster.world.path(name), fewer).unwrap();
+    fs::write(cluster.world.path("lied/SHA256SUMS"), manifest).unwrap();
+    let said = cluster.cli("space record-export default --dir lied").stderr;
+    assert!(
+        said.contains("the export lacks decisions or ballots"),
+        "{said}"
+    );
+
+    for expected in ["the first 2 of 2", "the first 3 of 3"] {
+        cluster.cli_ok("space export default --dir out");
+        for _ in 0..2 {
+            let said = cluster.cli_ok("space record-export default --dir out");
+            assert!(said.contains(expected), "{said}");
+        }
+        cluster.decide(1, "Door");
+    }
+    cluster.found_club();
+    cluster.cli_ok("space delete club");
+    cluster.skip(8 * DAY);
+    wait_until_done(&mut cluster, 1);
+    cluster.cli_ok("agent token a1 --out a1.token");
+    let said = cluster.cli("audit verify --token-file a1.token").stderr;
+    assert!(said.contains("a private or deleted space"), "{said}");
 }

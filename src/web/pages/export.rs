@@ -11,7 +11,7 @@ use aegis_answers::export::{
 };
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
-use aegis_answers::{Page, Raw, Target, agents, committee, governance, node, votes};
+use aegis_answers::{Page, Raw, Target, agents, committee, erasures, governance, node, votes};
 use aegis_crypto::Digest;
 use aegis_ledger::ProposalNo;
 use askama::Template;
@@ -43,6 +43,7 @@ static EXPORTING: LazyLock<Mutex<()>> = LazyLock::new(Mutex::default);
 struct ExportPage {
     shell: Shell,
     is_too_large: bool,
+    decisions_without_ballots: u64,
 }
 
 enum ExportError {
@@ -56,22 +57,37 @@ impl From<ApiError> for ExportError {
     }
 }
 
-pub(super) fn page(shell: Shell) -> HtmlPage {
+pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiError> {
     let status = if shell.member.is_some() { 200 } else { 403 };
-    HtmlPage::render(
-        status,
-        &ExportPage {
-            shell,
-            is_too_large: false,
-        },
-        Script::Reading,
-        None,
-    )
+    render(api, shell, status).await
+}
+
+async fn render(api: &dyn Api, shell: Shell, status: u16) -> Result<HtmlPage, ApiError> {
+    let rules = match shell.member {
+        Some(_) => {
+            read(
+                api,
+                erasures::RULES.target().with("space", shell.space_name()),
+            )
+            .await?
+            .ballots
+        }
+        None => Vec::new(),
+    };
+    let page = ExportPage {
+        shell,
+        is_too_large: status == 413,
+        decisions_without_ballots: rules
+            .iter()
+            .map(|rule| rule.decisions_without_ballots)
+            .sum(),
+    };
+    Ok(HtmlPage::render(status, &page, Script::Reading, None))
 }
 
 pub(super) async fn file(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiError> {
     if shell.member.is_none() {
-        return Ok(page(shell));
+        return page(api, shell).await;
     }
     let _turn = EXPORTING.lock().await;
     let export = ZippedExport {
@@ -83,15 +99,7 @@ pub(super) async fn file(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
     match export.of(&shell).await {
         Ok(file) => Ok(HtmlPage::file("application/zip", file)),
         Err(ExportError::Api(error)) => Err(error),
-        Err(ExportError::TooLarge) => Ok(HtmlPage::render(
-            413,
-            &ExportPage {
-                shell,
-                is_too_large: true,
-            },
-            Script::Reading,
-            None,
-        )),
+        Err(ExportError::TooLarge) => render(api, shell, 413).await,
     }
 }
 

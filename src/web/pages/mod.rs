@@ -109,7 +109,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         }
         (MenuPlace::ForYou, ..) => home::page(api, shell.clone()).await,
         (MenuPlace::Members, "look", _) => look::page(api, shell.clone(), &request).await,
-        (MenuPlace::Members, "export", _) => Ok(export::page(shell.clone())),
+        (MenuPlace::Members, "export", _) => export::page(api, shell.clone()).await,
         (MenuPlace::Members, export::FILE, _) => export::file(api, shell.clone()).await,
         (MenuPlace::Members, ..) => members::respond(api, shell.clone(), &request).await,
         (MenuPlace::Elsewhere, "join" | "recover", _) => Ok(joining::join(shell.clone(), &request)),

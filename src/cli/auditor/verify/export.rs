@@ -23,13 +23,16 @@ use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Serialize)]
-struct ExportJson {
+pub(crate) struct VerifiedExport {
     space: Name,
     /// The SHA-256 of the manifest.
-    digest: Digest,
+    pub(crate) digest: Digest,
     recounted: usize,
     only_certified: usize,
     unproven: usize,
+    /// The root over the ballots of each bundle, by the path of its closing.
+    #[serde(skip)]
+    pub(crate) ballots_roots: BTreeMap<String, Digest>,
 }
 
 pub(super) fn verify(
@@ -51,20 +54,18 @@ pub(super) fn verify(
     }
 }
 
-/// Verifies an export without printing the checks, and returns its digest.
-pub(crate) fn verified_digest(
+pub(crate) fn verify_silently(
     console: &mut Console,
     folder: ExportFolder<'_>,
     genesis: Genesis,
     foundings: &[PathBuf],
-) -> Result<Digest, Failure> {
-    Ok(check(
+) -> Result<VerifiedExport, Failure> {
+    check(
         &mut PrintedChecks::silent(console),
         folder,
         genesis,
         foundings,
-    )?
-    .digest)
+    )
 }
 
 fn check(
@@ -72,7 +73,7 @@ fn check(
     folder: ExportFolder<'_>,
     genesis: Genesis,
     foundings: &[PathBuf],
-) -> Result<ExportJson, Failure> {
+) -> Result<VerifiedExport, Failure> {
     let manifest = check_manifest(folder)?;
     holds(
         printed,
@@ -93,7 +94,13 @@ fn check(
     };
     let changes = folder.has(COMMITTEES).then(|| folder.lines(COMMITTEES));
     let epochs = changes.map(|changes| trust.epochs(&changes?)).transpose()?;
-    let (mut proven, recounted) = check_proofs(folder, &manifest, &trust, epochs.as_ref())?;
+    let mut proven = check_proofs(folder, &manifest, &trust, epochs.as_ref())?;
+    let bundled = proven
+        .iter()
+        .filter(|(closing, _)| manifest.0.contains_key(&format!("{closing}{BUNDLE}")));
+    let ballots_roots =
+        BTreeMap::from_iter(bundled.map(|(closing, it)| (closing.clone(), it.ballots_root)));
+    let recounted = ballots_roots.len();
     let only_certified = proven.len() - recounted;
     holds(
         printed,
@@ -147,12 +154,13 @@ fn check(
     ] {
         report(printed, Check::Unproven(fact.to_owned()))?;
     }
-    Ok(ExportJson {
+    Ok(VerifiedExport {
         space: head.space,
         digest: Digest::of(manifest.text()),
         recounted,
         only_certified,
         unproven,
+        ballots_roots,
     })
 }
 
@@ -170,18 +178,17 @@ fn check_manifest(folder: ExportFolder<'_>) -> Result<Manifest, Failure> {
     }
 }
 
-/// Returns the certified statements by the paths of their closings, and the number of those that were recounted.
+/// Returns the certified statements by the paths of their closings.
 fn check_proofs(
     folder: ExportFolder<'_>,
     manifest: &Manifest,
     trust: &ExportTrust,
     epochs: Option<&Epochs>,
-) -> Result<(BTreeMap<String, Statement>, usize), Failure> {
-    let (mut proven, mut recounted) = (BTreeMap::new(), 0);
+) -> Result<BTreeMap<String, Statement>, Failure> {
+    let mut proven = BTreeMap::new();
     for name in manifest.0.keys() {
         let path = folder.path(name);
         let (closing, statement) = if let Some(closing) = name.strip_suffix(BUNDLE) {
-            recounted += 1;
             (closing, trust.recount(&path, &path)?)
         } else if let Some(closing) = name.strip_suffix(CERTIFICATE) {
             let epochs = epochs.ok_or_else(|| invalid(&folder.path(COMMITTEES), "is missing"))?;
@@ -205,7 +212,7 @@ fn check_proofs(
         }
         proven.insert(closing.to_owned(), statement);
     }
-    Ok((proven, recounted))
+    Ok(proven)
 }
 
 fn holds(printed: &mut PrintedChecks<'_>, fact: impl Display) -> Result<(), Failure> {

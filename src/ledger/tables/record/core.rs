@@ -58,7 +58,7 @@ pub struct CoreRecord {
     /// How often the cluster was restored since it reached level 3.
     #[serde(skip)]
     pub restores: u32,
-    /// How often spaces were renamed or deleted.
+    /// The number of times that a space was renamed or deleted.
     #[serde(skip)]
     pub spaces_renamed: u32,
     /// Whether the cluster was restored from a snapshot and has applied no entry since.

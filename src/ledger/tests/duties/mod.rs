@@ -2,7 +2,7 @@
 //! `restore/ended/tests.rs` the restores. All play the sample of every operation in a private space with a hidden vote.
 //! These tests also play [`stories`], so that every table has rows.
 
-mod stories;
+pub mod stories;
 
 use std::collections::BTreeSet;
 use std::ops::ControlFlow;
@@ -14,7 +14,7 @@ use aegis_testkit::samples::{played, sample, status_for};
 use aegis_testkit::scene::*;
 use aegis_testkit::*;
 
-use crate::deleted_ballots::check_erased_rows;
+use crate::deleted_ballots::{check_erased_rows, check_exports};
 use stories::{hidden_votes, stories, wait_for_decisions};
 
 const WEEK_S: u64 = 7 * 86_400;
@@ -100,6 +100,7 @@ fn erase_story(mut world: World) -> World {
 }
 
 fn erase_proposals(mut world: World) -> World {
+    check_exports(world.again());
     for proposal in proposals(&world) {
         let ground = None;
         let erase = acts::EraseProposal { proposal, ground };

@@ -32,7 +32,7 @@ pub fn stories() -> Vec<Story> {
         ("a large electorate", large_electorate()),
         ("deleted ballots", deleted_ballots()),
         ("a logo", logo()),
-        ("a token", token()),
+        ("a token", token(allowing(acts::AllowSigners {}))),
         ("a body", body()),
         ("quantum-safe keys", quantum_safe_keys()),
     ];
@@ -50,13 +50,23 @@ pub fn hidden_votes() -> [(&'static str, [World; 2]); 3] {
     [
         ("a contested election", contested(Level::LATEST)),
         ("an election of level 3", contested(Level::Three)),
-        ("a secret election", secret_elections(answers)),
+        (
+            "a secret election",
+            secret_elections(allowing(acts::AllowSecretVotes {}), answers),
+        ),
     ]
 }
 
 fn cluster(level: Level, seats: u32) -> World {
     let mut world = World::recording(genesis_with(seats)).at_least(level);
     world.register(PEOPLE.map(|n| world.attested(n)).collect());
+    world
+}
+
+/// Creates a cluster with a committee, whose administrator allows a feature.
+pub fn allowing(act: impl Into<Act>) -> World {
+    let mut world = cluster(Level::LATEST, 4);
+    administer(&mut world, act);
     world
 }
 
@@ -126,6 +136,8 @@ fn deleted_ballots() -> World {
             space,
             digest: Digest::ZERO,
             last_closing: 1,
+            ballots_root: None,
+            after_closing: None,
         },
     );
     wait_for_decisions(&mut world);
@@ -239,8 +251,7 @@ fn guests() -> World {
 
 /// A secret vote ignores a delegation, and the delegator is removed during an open one.
 fn uncounted_delegations() -> World {
-    let mut world = cluster(Level::LATEST, 4);
-    administer(&mut world, acts::AllowSecretVotes {});
+    let mut world = allowing(acts::AllowSecretVotes {});
     Seats::default().work(&mut world);
     world
         .act(
@@ -285,13 +296,12 @@ fn logo() -> World {
     world
 }
 
-fn with_signer(definition: SignerDefinition) -> Signing {
+fn with_signer(world: World, definition: SignerDefinition) -> Signing {
     let mut cluster = Signing {
-        world: cluster(Level::LATEST, 4),
+        world,
         seats: Seats::default(),
         nonces: BTreeMap::new(),
     };
-    administer(&mut cluster.world, acts::AllowSigners {});
     let subject = SignerSubject::DefineSigner(definition);
     let no = cluster.submit(Principal::Administrator, &subject).unwrap();
     cluster.work();
@@ -304,8 +314,8 @@ fn signer_definition() -> SignerDefinition {
     definition(2, &Vec::from_iter(PEOPLE.skip(1)), None)
 }
 
-fn token() -> World {
-    let mut cluster = with_signer(signer_definition());
+pub fn token(world: World) -> World {
+    let mut cluster = with_signer(world, signer_definition());
     let request = json!({"sign": {"jwt": {"action": {"purpose": MARK}, "lifetime_s": 600}}});
     let subject = serde_json::from_str(&request.to_string()).unwrap();
     let no = cluster.submit(agent(AUTHOR), &subject).unwrap();
@@ -328,7 +338,7 @@ fn body() -> World {
         kind,
         ..signer_definition()
     };
-    let mut cluster = with_signer(definition.clone());
+    let mut cluster = with_signer(allowing(acts::AllowSigners {}), definition.clone());
     let document = body_vote(&cluster, &definition).to_string();
     let no = cluster
         .world
@@ -387,10 +397,9 @@ fn contested_election(level: Level, answers: [&str; 5]) -> World {
     world
 }
 
-/// Both clusters use the same joint key. The seats decrypt the count, but do not certify it yet.
-fn secret_elections(answers: [[&str; 5]; 2]) -> [World; 2] {
-    let (mut common, mut seats) = (cluster(Level::LATEST, 4), Seats::default());
-    administer(&mut common, acts::AllowSecretVotes {});
+/// The clusters use the same joint key. The seats decrypt the count, but do not certify it yet.
+pub fn secret_elections<const N: usize>(mut common: World, answers: [[&str; 5]; N]) -> [World; N] {
+    let mut seats = Seats::default();
     seats.work(&mut common);
     let no = propose(&mut common, &election("secret"));
     seats.work(&mut common);

@@ -154,18 +154,10 @@ impl Amendment<'_> {
         ledger: &mut Ledger,
         pending: &mut PendingChanges,
     ) -> Result<Vec<String>> {
-        if self.erased.is_empty() {
+        let (needed, erased) = ledger.orders_to_restore(archive, self.erased)?;
+        if erased.is_empty() {
             return Ok(Vec::new());
         }
-        let has_deletions = self
-            .erased
-            .iter()
-            .any(|(_, order)| order.subject.is_deletion());
-        let needed = if has_deletions {
-            Level::Seven
-        } else {
-            Level::Four
-        };
         ensure!(
             self.known >= needed,
             "there are orders to erase texts, but these nodes support only level {}: remove `cluster.level_max`",
@@ -199,7 +191,7 @@ impl Amendment<'_> {
             base: archive,
             pending,
         };
-        let (changes, repeated) = ledger.repeat_erasures(&overlay, self.erased)?;
+        let (changes, repeated) = ledger.repeat_erasures(&overlay, &erased)?;
         let mut lines = describe_deletions(&overlay, &repeated, "")?;
         let repeated = repeated
             .iter()
@@ -213,7 +205,7 @@ impl Amendment<'_> {
             base: archive,
             pending,
         };
-        let (changes, orders) = ledger.restore_pending_erasures(&overlay, self.erased)?;
+        let (changes, orders) = ledger.restore_pending_erasures(&overlay, &erased)?;
         let (deletions, orders): (Vec<_>, Vec<_>) =
             orders.into_iter().partition(|it| it.subject.is_deletion());
         lines.extend(describe_deletions(
