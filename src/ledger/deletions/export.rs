@@ -82,6 +82,9 @@ impl Operation for RecordExport {
             return invalid("after_closing", DeletionFault::NotExported(after));
         }
         if let Some(root) = self.ballots_root {
+            if !ledger.is_index_complete {
+                return invalid("ballots_root", DeletionFault::Indexing);
+            }
             let added = OldBallots {
                 space,
                 first: after.next(),

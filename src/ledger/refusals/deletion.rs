@@ -43,4 +43,8 @@ pub enum DeletionFault {
         "the export lacks decisions or ballots that the ledger has; export the space from another node into a new folder"
     )]
     IncompleteExport,
+    #[error(
+        "the cluster is still indexing its decisions after the rise to level 7; try again later"
+    )]
+    Indexing,
 }
