@@ -17,6 +17,7 @@ use crate::lock::FolderLock;
 use crate::options::StoreOptions;
 use crate::schema::{COMMITTEE, DEFAULT, Db, Family, LOG, META, Tuning};
 use crate::watermark::Watermark;
+use crate::zstd_mark::ZstdMark;
 
 /// Why a data folder was not created.
 #[derive(Debug, thiserror::Error)]
@@ -102,7 +103,7 @@ impl NewFolder {
             source,
         };
         let options = StoreOptions::default();
-        let tuning = Tuning::new(&options);
+        let tuning = Tuning::new(&options, false);
         let mut settings = tuning.database();
         settings.create_if_missing(true);
         settings.create_missing_column_families(true);
@@ -116,6 +117,7 @@ impl NewFolder {
         let database = Database {
             db,
             tuning,
+            zstd_mark: ZstdMark::new(self.layout.zstd()),
             identity: *identity,
             fatal: OnceLock::new(),
             _lock: Arc::clone(&self.lock),

@@ -13,6 +13,7 @@ use crate::fatal::{Fatal, FatalError};
 use crate::identity::Identity;
 use crate::lock::FolderLock;
 use crate::schema::{COMMITTEE, Db, LOG, META, Tuning};
+use crate::zstd_mark::ZstdMark;
 
 /// The pause before a write is repeated that RocksDB has refused, because flushing data to disk takes too long.
 const STALL_RETRY: Duration = Duration::from_millis(1);
@@ -58,6 +59,10 @@ impl Layout {
         self.dir.join("failed")
     }
 
+    pub(crate) fn zstd(&self) -> PathBuf {
+        self.dir.join("zstd")
+    }
+
     pub(crate) fn mark(&self, name: &'static str) -> PathBuf {
         self.dir.join(format!("mark-{name}"))
     }
@@ -67,6 +72,7 @@ impl Layout {
 pub(crate) struct Database {
     pub(crate) db: Db,
     pub(crate) tuning: Tuning,
+    pub(crate) zstd_mark: ZstdMark,
     pub(crate) identity: Identity,
     /// Ends the process when a read finds damaged data. It is set once the folder is open. Before that, damaged data
     /// are reported as an error of opening.

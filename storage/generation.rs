@@ -96,6 +96,9 @@ impl Generation {
 
     /// Compresses new files with zstd, until the database is closed.
     pub(crate) fn use_zstd(&self) {
+        if self.database().tuning.uses_zstd {
+            return;
+        }
         self.borrow_owner().zstd.call_once(|| {
             let level = format!("{{level={ZSTD_LEVEL}}}");
             let settings = [("compression", "kZSTD"), ("compression_opts", &level)];

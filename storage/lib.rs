@@ -12,6 +12,7 @@
 //! <dir>/lock         held by the process that has the folder open
 //! <dir>/incomplete   exists while the folder is being created or restored
 //! <dir>/failed       exists after the disk has failed; the folder never opens again
+//! <dir>/zstd         exists once the tables have rows that allow zstd
 //! <dir>/mark-<name>  a flag that an operator set on this node, such as "hold the level"
 //! ```
 //!
@@ -72,6 +73,7 @@ mod torn;
 mod view;
 mod watermark;
 mod writer;
+mod zstd_mark;
 
 pub use applied::Applied;
 pub use clean::CleanError;

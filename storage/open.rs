@@ -23,6 +23,7 @@ use crate::schema::{COMMITTEE, Db, FamilyKind, META, Tuning};
 use crate::space::{Ballast, SpaceMonitor};
 use crate::torn::TrimmedLogFile;
 use crate::watermark::Watermark;
+use crate::zstd_mark::ZstdMark;
 
 /// Why a data folder was not opened. The folder was not changed, except that RocksDB may have replayed its log.
 #[derive(Debug, thiserror::Error)]
@@ -271,7 +272,7 @@ fn open_database(
     options: &StoreOptions,
     lock: FolderLock,
 ) -> Result<Arc<Database>, OpenError> {
-    let tuning = Tuning::new(options);
+    let tuning = Tuning::new(options, layout.zstd().exists());
     let settings = tuning.database();
     let names = Db::list_cf(&settings, layout.db())?;
     if let Some(name) = names.iter().find(|name| FamilyKind::parse(name).is_none()) {
@@ -301,6 +302,7 @@ fn open_database(
     Ok(Arc::new(Database {
         db,
         tuning,
+        zstd_mark: ZstdMark::new(layout.zstd()),
         identity,
         fatal: OnceLock::new(),
         _lock: Arc::new(lock),

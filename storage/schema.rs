@@ -129,10 +129,11 @@ pub(crate) struct Tuning {
     memtable_bytes: usize,
     wal_bytes: u64,
     cache: Cache,
+    pub(crate) uses_zstd: bool,
 }
 
 impl Tuning {
-    pub(crate) fn new(options: &StoreOptions) -> Self {
+    pub(crate) fn new(options: &StoreOptions, uses_zstd: bool) -> Self {
         let mut cache = LruCacheOptions::default();
         cache.set_capacity(options.block_cache_bytes);
         cache.set_num_shard_bits(CACHE_SHARD_BITS);
@@ -140,6 +141,7 @@ impl Tuning {
             memtable_bytes: options.memtable_bytes,
             wal_bytes: options.wal_bytes,
             cache: Cache::new_lru_cache_opts(&cache),
+            uses_zstd,
         }
     }
 
@@ -175,11 +177,18 @@ impl Tuning {
         // Column families outside a generation mostly contain the log, which is deleted soon. So they are not
         // compressed.
         let (family, compression) = match FamilyKind::parse(name) {
+            Some(FamilyKind::Generation { family, .. }) if self.uses_zstd => {
+                (Some(family), DBCompressionType::Zstd)
+            }
             Some(FamilyKind::Generation { family, .. }) => (Some(family), DBCompressionType::Lz4),
             _ => (None, DBCompressionType::None),
         };
         let mut column = rocksdb::Options::default();
         column.set_compression_type(compression);
+        if compression == DBCompressionType::Zstd {
+            // Only the level concerns zstd. The other values are the defaults.
+            column.set_compression_options(-14, ZSTD_LEVEL, 0, 0);
+        }
         column.set_write_buffer_size(self.memtable_bytes / 4);
         column.set_target_file_size_base(FILE_BYTES);
         column.set_max_bytes_for_level_base(BASE_LEVEL_BYTES);

@@ -54,6 +54,7 @@ impl StateBatch {
             check_size(change)?;
             if change.value.is_some() && change.table.level().allows_zstd() {
                 generation.use_zstd();
+                generation.database().zstd_mark.set();
             }
             let column = columns.get(Family::of(change.table));
             with_key(change.table, &change.key, |key| match &change.value {

@@ -78,8 +78,8 @@ fn the_snapshot_format_is_stable() {
     );
 }
 
-/// Returns the format and the size of a snapshot with many ballots, and their size in the store and after an installation.
-fn sizes_beside(table: Table) -> (u8, [u64; 3]) {
+/// Returns the format and the size of a snapshot with many ballots, and their size in the store, after an installation and after a crash.
+fn sizes_beside(table: Table) -> (u8, [u64; 4]) {
     let ballot_bytes = |store: &Store| {
         let mut families = store.family_bytes().unwrap().into_iter();
         families.find(|(name, _)| *name == "ballots").unwrap().1
@@ -92,6 +92,7 @@ fn sizes_beside(table: Table) -> (u8, [u64; 3]) {
     let ballots = (0..4_000_u32).map(|number| ballot(number.to_be_bytes()));
     let changes = Vec::from_iter(ballots.chain([put(table, b"", b"")]));
     store.commit_state(&changes, &applied(9)).unwrap();
+    let crashed = folder.crash_copy();
     store.clean(0, &[]).unwrap();
     let (path, bytes, info) = saved(&folder, &store);
     let other = DataFolder::new();
@@ -100,7 +101,12 @@ fn sizes_beside(table: Table) -> (u8, [u64; 3]) {
     assert_eq!(dump(&installed.view()), dump(&store.view()));
     (
         bytes[9],
-        [info.bytes, ballot_bytes(&store), ballot_bytes(&installed)],
+        [
+            info.bytes,
+            ballot_bytes(&store),
+            ballot_bytes(&installed),
+            ballot_bytes(&crashed.open()),
+        ],
     )
 }
 
