@@ -1,23 +1,26 @@
 #!/usr/bin/env python3
-"""Measures certificates and a new node in a cluster with a committee, while it is empty and after many ballots.
+"""Measures certificates and a new node in a cluster with a committee, after many ballots.
 
     benches/years_certified.py [--binary AEGIS] [--ballots 1000000]
 
-Run `make release` first. The new node gets a snapshot, which the seats have to confirm.
+Run `make release` first. An empty cluster certifies in turn with it. The new node gets a snapshot,
+which the seats have to confirm.
 """
 
 import argparse
 import os
 import pathlib
 import re
+import statistics
 import subprocess
 import tempfile
 import time
 from urllib.request import urlopen
 
-from cluster import Cluster, default_binary, state_of_things, table, wait_for
+from cluster import Cluster, default_binary, state_of_things, table, temporary_cluster, wait_for
 
 PORT = 26003
+ROUNDS = 5
 SHORT_LOG = {"AEGIS__RAFT__SNAPSHOT_EVERY": "100", "AEGIS__RAFT__LOG_KEPT": "100"}
 
 
@@ -62,16 +65,23 @@ def main() -> None:
     args = parser.parse_args()
     print(f"{state_of_things()}\n", flush=True)
     with tempfile.TemporaryDirectory(prefix="aegis-years-") as folder:
-        cluster = Cluster(pathlib.Path(folder), args.binary, PORT, ["--committee"], SHORT_LOG)
+        cluster = Cluster(pathlib.Path(folder), args.binary, PORT, ["--committee"])
         try:
-            empty_ms = certificate_ms(cluster)
             while ballots(cluster) < args.ballots:
                 cluster.bench("--batch", 100, "--connections", 4)
-            old_ms = certificate_ms(cluster)
+            count = ballots(cluster)
+            with temporary_cluster(args.binary, PORT + 100, ["--committee"]) as empty:
+                rounds = [(certificate_ms(empty), certificate_ms(cluster)) for _ in range(ROUNDS)]
+            empty_ms, old_ms = map(statistics.median, zip(*rounds))
+            cluster.stop()
+            cluster = Cluster(pathlib.Path(folder), args.binary, PORT, [], SHORT_LOG)
+            # These entries make the nodes purge their logs.
+            certificate_ms(cluster)
+            cluster.rest()
             snapshot_s = run(cluster, "snapshot", "save", f"{folder}/snapshot")
             new_node_s = join_s(cluster)
             table(["ballots", "certificate when empty, ms", "afterwards, ms", "snapshot, s", "new node, s"], [[
-                f"{ballots(cluster):,}", f"{empty_ms:.1f}", f"{old_ms:.1f} ({old_ms / empty_ms:.2f})",
+                f"{count:,}", f"{empty_ms:.1f}", f"{old_ms:.1f} ({old_ms / empty_ms:.2f})",
                 f"{snapshot_s:.1f}", f"{new_node_s:.1f} ({new_node_s / snapshot_s:.2f})"]])
         finally:
             cluster.stop()
