@@ -72,7 +72,7 @@ def main() -> None:
             count = ballots(cluster)
             with temporary_cluster(args.binary, PORT + 100, ["--committee"]) as empty:
                 rounds = [(certificate_ms(empty), certificate_ms(cluster)) for _ in range(ROUNDS)]
-            empty_ms, old_ms = map(statistics.median, zip(*rounds))
+            empty_ms, old_ms = (statistics.median(pair[side] for pair in rounds) for side in (0, 1))
             cluster.stop()
             cluster = Cluster(pathlib.Path(folder), args.binary, PORT, [], SHORT_LOG)
             # These entries make the nodes purge their logs.
