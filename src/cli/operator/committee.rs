@@ -10,17 +10,18 @@ use std::sync::Arc;
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::committee::{CommitteeEvidence, CommitteeOverview, SeatStatus};
 use aegis_answers::node::ClusterStatus;
-use aegis_answers::proposals::ProposalSubmitted;
+use aegis_answers::proposals::{ProposalCore, ProposalQuery, ProposalSubmitted};
 use aegis_client::Client;
 use aegis_client::committee_keys::committee_of;
 use aegis_crypto::{Committee as Keys, Jwk, SecretKey};
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
-use aegis_ledger::SeatName;
+use aegis_ledger::{Principal, ProposalNo, ProposalType, SeatName, Status};
 use aegis_pbft::Evidence;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use clap::{Args, Subcommand};
+use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
 use crate::auditor::post_quantum::print_anchor;
@@ -427,28 +428,38 @@ pub(crate) async fn warn_of_lost_quorum(
     ))
 }
 
-/// Proposes a new key for a seat.
-pub(crate) async fn propose_key(
+/// Proposes a new key for a seat, unless a vote on this key is open.
+pub(crate) async fn propose_key_once(
     client: &Client,
     author: &Author,
     name: &SeatName,
     key: Jwk,
-) -> Result<ProposalSubmitted, Failure> {
+) -> Result<ProposalNo, Failure> {
     let change = SeatChange {
         kind: "rotate",
         name,
         key: Some(key),
         file: None,
     };
-    let answer = author
-        .submit(client, &change.document().to_string())
+    let document = change.document();
+    let open = client
+        .all_proposals(&ProposalQuery::of_status(Status::Voting))
         .await?;
-    Ok(answer.value)
+    if let Some(proposal) = open.iter().find(|it| makes_same_change(it, &document)) {
+        return Ok(*proposal.proposal_id);
+    }
+    let answer = author.submit(client, &document.to_string()).await?;
+    Ok(*answer.value.proposal_id)
 }
 
-/// The title of a proposal that gives a seat another key.
-pub(crate) fn title_of_rotation(name: &str) -> String {
-    format!("Another key for seat {name}")
+/// Any author can choose the title. A proposal that also abandons the joint keys counts only if the administrator wrote it.
+fn makes_same_change(proposal: &ProposalCore, document: &Value) -> bool {
+    let parse = |json: &RawValue| serde_json::from_str::<Value>(json.get()).unwrap_or_default();
+    let metadata = proposal.metadata.as_deref().map(parse).unwrap_or_default();
+    proposal.r#type == ProposalType::ConfigurationChange
+        && parse(&proposal.content) == document["content"]
+        && (metadata["aegis"]["abandon_keys"] != true
+            || *proposal.author == Principal::Administrator)
 }
 
 /// A change of one seat, to be proposed.
@@ -478,7 +489,7 @@ impl<'c> SeatChange<'c> {
             Some(key) => {
                 let title = match self.kind {
                     "add" => format!("Add seat {name}"),
-                    _ => title_of_rotation(name.as_str()),
+                    _ => format!("Another key for seat {name}"),
                 };
                 (title, json!({"name": name, "public_key": key}))
             }

@@ -11,17 +11,16 @@ use std::time::Duration;
 use aegis_answers::cluster::{Member, NewLearner, NodeNumber};
 use aegis_answers::committee::SeatStatus;
 use aegis_answers::node::ClusterStatus;
-use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Jwk;
-use aegis_ledger::{SeatName, Status};
+use aegis_ledger::SeatName;
 use aegis_node::folder::{NodePlan, RecordedNode, Register};
 use clap::Args;
 use tokio::time::Instant;
 
 use crate::author::propose::Author;
 use crate::connection::context::Context;
-use crate::operator::committee::{propose_key, title_of_rotation, warn_of_lost_quorum};
+use crate::operator::committee::{propose_key_once, warn_of_lost_quorum};
 use crate::operator::membership::MembershipChange;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
@@ -440,18 +439,7 @@ async fn give_seat(
     key: Jwk,
 ) -> Result<(), Failure> {
     warn_of_lost_quorum(context, client).await?;
-    let title = title_of_rotation(name.as_str());
-    let open = client
-        .all_proposals(&ProposalQuery::of_status(Status::Voting))
-        .await?;
-    let id = match open.iter().find(|proposal| proposal.title == title) {
-        Some(proposal) => proposal.proposal_id,
-        None => {
-            propose_key(client, &args.author, name, key)
-                .await?
-                .proposal_id
-        }
-    };
+    let id = propose_key_once(client, &args.author, name, key).await?;
     context.console.line(format_args!(
         "{id} proposes to give the committee seat {name} to node {}. The agents must approve it:\n  \
          aegis vote {id} for --agent ID --key FILE\n\
