@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use aegis_answers::erasures::BallotRetention;
 use aegis_answers::export::{CERTIFICATE, DECISIONS, VOTES, of_closing, of_proposal, proof_name};
 use aegis_answers::results::{self, Decision};
 use aegis_answers::votes::VoteEntry;
@@ -9,7 +10,7 @@ use aegis_client::{ActReceipt, Client};
 use aegis_crypto::{Digest, merkle};
 use aegis_explain::time::local;
 use aegis_ledger::acts::{DeleteSpace, RecordExport};
-use aegis_ledger::{DEFAULT_SPACE, Name, Ordinal, ProposalNo};
+use aegis_ledger::{DEFAULT_SPACE, Name, Ordinal, ProposalNo, SpaceId};
 
 use crate::auditor::export::folder::ExportFolder;
 use crate::auditor::export::{self, ExportArgs};
@@ -49,11 +50,8 @@ pub(super) async fn record_export(
         .read_all(&results::DECISIONS.target().largest_pages())
         .await?;
     listed.sort_by_key(|decision| decision.ordinal);
-    let rules = space.retention_rules().await?.value.ballots;
-    let recorded = rules
-        .into_iter()
-        .find(|rule| rule.space == trust.space)
-        .and_then(|rule| rule.export);
+    let retention = ballot_retention(&space, trust.space.as_ref()).await?;
+    let recorded = retention.and_then(|rule| rule.export);
     let mut after = recorded.map_or(0, |export| export.last_closing);
     let (digest, coverage) = (
         verified.digest,
@@ -105,6 +103,14 @@ pub(super) async fn record_export(
         listed.len()
     );
     done(context, &answer, words)
+}
+
+pub(super) async fn ballot_retention(
+    client: &Client,
+    space: Option<&SpaceId>,
+) -> Result<Option<BallotRetention>, Failure> {
+    let rules = client.retention_rules().await?.value.ballots;
+    Ok(rules.into_iter().find(|rule| rule.space.as_ref() == space))
 }
 
 /// The decisions whose ballots an export has.

@@ -11,8 +11,9 @@ use aegis_ledger::acts::{
     ChoosePolicy, CreateSpace, GrantRole, JoinGroup, LeaveGroup, LimitSpace, RemoveSpace,
     RenameSpace,
 };
-use aegis_ledger::{AgentId, Category, Name, Quota, Role, Standing};
+use aegis_ledger::{AgentId, Category, DEFAULT_SPACE, Name, Quota, Role, Standing};
 use clap::{Args, Subcommand};
+use serde_json::json;
 
 use crate::auditor::export::{self, ExportArgs};
 use crate::connection::context::{Context, show_list};
@@ -20,7 +21,7 @@ use crate::connection::deciders;
 use crate::connection::orders::OrderSigner;
 use crate::connection::space::changed_agent;
 use crate::operator::agent::{self, done};
-use crate::operator::leaving;
+use crate::operator::leaving::{self, ballot_retention};
 use crate::operator::look::{self, LookArgs};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
@@ -210,6 +211,9 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
     let client = context.client()?;
     let (by, act, words) = match command {
         SpaceCommand::List => return list(context, &client).await,
+        SpaceCommand::Show { name } if name.as_str() == DEFAULT_SPACE => {
+            return show_default(context, &client).await;
+        }
         SpaceCommand::Show { name } => {
             let answer = client.space_named(name).await?;
             return show(context, &client, &answer).await;
@@ -445,21 +449,27 @@ async fn show(
             "stored"
         ))?;
     }
-    let rules = client.retention_rules().await?.value.ballots;
-    match rules
-        .iter()
-        .find(|rule| rule.space.as_ref() == Some(&space.id))
-    {
-        Some(rule) => context.console.line(format_args!(
-            "{:<16}{}",
-            "ballots",
-            describe_retention(rule)
-        )),
+    match ballot_retention(client, Some(&space.id)).await? {
+        Some(rule) => context.console.line(render_retention(&rule)),
         None => Ok(()),
     }
 }
 
-fn describe_retention(rule: &BallotRetention) -> String {
+/// The space `default` has no record and no limits, but it can have a rule of retention.
+async fn show_default(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
+    let rule = ballot_retention(client, None).await?;
+    if context.wants_json() {
+        return context
+            .console
+            .json(&json!({"space": DEFAULT_SPACE, "ballots": rule}));
+    }
+    context
+        .console
+        .line("default, the space of all members who are in no other")?;
+    rule.map_or(Ok(()), |rule| context.console.line(render_retention(&rule)))
+}
+
+fn render_retention(rule: &BallotRetention) -> String {
     let kept = match (rule.days, &rule.export) {
         (None, _) => "are kept for ever".to_owned(),
         (Some(days), None) => format!("are kept for {days} days, and until an export is recorded"),
@@ -471,8 +481,8 @@ fn describe_retention(rule: &BallotRetention) -> String {
         }
     };
     format!(
-        "{kept}; decisions without their ballots: {}",
-        rule.decisions_without_ballots
+        "{:<16}{kept}; decisions without their ballots: {}",
+        "ballots", rule.decisions_without_ballots
     )
 }
 
