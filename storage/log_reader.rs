@@ -119,7 +119,7 @@ fn visit_disk(
 }
 
 /// Checks the newest entries of a log that begins at `first`, and all that are not applied. Returns the index after the
-/// last entry. Older entries are checked when they are read, like the tables.
+/// last entry. Older entries are checked when they are read.
 pub(crate) fn check_end(
     database: &Database,
     first: u64,

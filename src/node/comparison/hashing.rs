@@ -1,4 +1,4 @@
-//! Computes the digests of the tables in the background, one after another.
+//! Computes the digests of the tables in the background, one after another, and checks the log after each.
 
 use std::collections::BTreeMap;
 use std::ops::ControlFlow;
@@ -28,6 +28,8 @@ const PAUSE_MAX: Duration = Duration::from_millis(40);
 /// Hashing does not pause for this long after a question of a node that waits for the digest. Such a node asks again
 /// sooner, even if another node does not answer it.
 const AWAITED_FOR: Duration = Duration::from_secs(5);
+/// The bytes of the log that are read between two pauses.
+const LOG_PIECE_BYTES: usize = 1 << 20;
 
 /// The views that have no digest yet, by their index.
 #[derive(Default)]
@@ -108,7 +110,7 @@ impl Comparisons {
     fn hash_view(&self, index: u64, view: &StoreView, stop: &CancellationToken) -> Result<()> {
         let began = Instant::now();
         let mut resumed = began;
-        let digest = tables_digest(view, || {
+        let mut rest = || {
             // A node that doubts its tables waits for its own digest.
             if self.record.borrow().doubt.is_none() {
                 thread::sleep(self.queue.pause(resumed.elapsed(), Instant::now()));
@@ -118,8 +120,10 @@ impl Comparisons {
                 true => ControlFlow::Break(()),
                 false => ControlFlow::Continue(()),
             }
-        })?;
-        let Some(digest) = digest else { return Ok(()) };
+        };
+        let Some(digest) = tables_digest(view, &mut rest)? else {
+            return Ok(());
+        };
         let at_ms = SystemClock.now_ms();
         self.update(|record| {
             record.add(TablesDigest {
@@ -131,6 +135,20 @@ impl Comparisons {
         let took = began.elapsed();
         catalogue::TABLES_HASH_DURATION.with([]).set(took);
         tracing::debug!(target: targets::COMPARISON_HASHING, index, %digest, ?took, "hashed the tables");
+        self.check_log(rest)
+    }
+
+    /// The store ends the process if it reads a damaged entry. Otherwise that would happen only when another node needs
+    /// the entry, and the cluster would lack two nodes.
+    fn check_log(&self, mut rest: impl FnMut() -> ControlFlow<()>) -> Result<()> {
+        let end = self.store.log_bounds().last.map_or(0, |last| last + 1);
+        let mut next = 0;
+        while let Some(last) = self.store.read_log(next..end, LOG_PIECE_BYTES)?.pop() {
+            next = last.index + 1;
+            if next == end || rest().is_break() {
+                break;
+            }
+        }
         Ok(())
     }
 }
