@@ -24,6 +24,7 @@ use serde::{Deserialize, Serialize};
 use tokio::sync::watch;
 use tokio::time::sleep;
 
+use super::comparison::SeatRetention;
 use super::own_records;
 use crate::observe::metrics::values::flag;
 use crate::observe::targets;
@@ -48,6 +49,7 @@ pub(crate) struct FileCleaner {
     pub(crate) store: Store,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) drafting: Arc<Drafting>,
+    pub(crate) seats: SeatRetention,
     /// The shortest time between two cleanings.
     pub(crate) interval: Duration,
     /// The last log entry that erased texts.
@@ -126,6 +128,7 @@ impl FileCleaner {
         let first = self.store.log_bounds().first;
         if first.is_some_and(|first| first <= index.0) {
             self.store.check_space_for_cleaning()?;
+            self.seats.wait_for_quorum(index.0).await;
         }
         self.raft.purge_log(index.0, PURGE_DEADLINE).await?;
         let store = self.store.clone();

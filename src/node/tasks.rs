@@ -13,7 +13,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::alarms::SetBackNodes;
 use super::cleaning::FileCleaner;
-use super::comparison::Reviewer;
+use super::comparison::{Reviewer, SeatRetention};
 use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
 use crate::cluster::control::ClusterControl;
@@ -104,6 +104,7 @@ impl BackgroundTasks {
             store: replica.store.clone(),
             clock: Arc::clone(&replica.clock),
             drafting: Arc::clone(&replica.drafting),
+            seats: SeatRetention(Arc::clone(&replica.comparisons)),
             interval: Duration::from_secs(setup.config.storage.cleaning_interval_s.into()),
             erased: replica.progress.erased.clone(),
             next_erasure: replica.progress.next_erasure.clone(),

@@ -5,15 +5,22 @@
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use std::time::{Duration, Instant};
 
 use aegis_crypto::{Committee, PublicKey};
 use aegis_raft::LogRetention;
 use anyhow::Result;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
+use tokio::time::sleep;
 
 use super::Comparisons;
 use crate::observe::targets;
+
+/// Erased texts stay in the log for at most this long for the sake of seats that are away.
+const WAIT_MAX: Duration = Duration::from_secs(86_400);
+const FIRST_PAUSE: Duration = Duration::from_millis(100);
+const LONGEST_PAUSE: Duration = Duration::from_secs(5);
 
 pub(crate) struct SeatRetention(pub(crate) Arc<Comparisons>);
 
@@ -30,6 +37,25 @@ impl LogRetention for SeatRetention {
             })
         }
         .boxed()
+    }
+}
+
+impl SeatRetention {
+    /// Waits until a quorum of seats has applied an entry, but no longer than [`WAIT_MAX`].
+    pub(crate) async fn wait_for_quorum(&self, index: u64) {
+        let (began, mut pause) = (Instant::now(), FIRST_PAUSE);
+        while self
+            .first_needed()
+            .await
+            .is_some_and(|first| first <= index)
+            && began.elapsed() < WAIT_MAX
+        {
+            sleep(pause).await;
+            if pause < LONGEST_PAUSE && pause * 2 >= LONGEST_PAUSE {
+                tracing::info!(target: targets::CLEANING, index, "the log is not purged yet, because too few seats have this entry");
+            }
+            pause = LONGEST_PAUSE.min(pause * 2);
+        }
     }
 }
 
