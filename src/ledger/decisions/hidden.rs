@@ -185,7 +185,7 @@ impl<'a> HiddenAnswerFilter<'a> {
                 // Voters look for their encrypted ballots on every node.
                 let is_readable = ballot.marks != Marks::Encrypted;
                 if is_readable
-                    && ballot.round >= hidden.from_round
+                    && hidden.contains(ballot.round)
                     && self.reader != Some(&ballot.voter)
                 {
                     return Ok(Some(ballot.without_answer().encode().into()));
@@ -196,13 +196,13 @@ impl<'a> HiddenAnswerFilter<'a> {
             Table::Texts => {
                 let ballot = BallotRecord::read(self.archive, key)?;
                 ballot.is_some_and(|ballot| {
-                    ballot.round < hidden.from_round || self.reader == Some(&ballot.voter)
+                    !hidden.contains(ballot.round) || self.reader == Some(&ballot.voter)
                 })
             }
-            Table::Evidence => EvidenceRecord::decode(value)?.round < hidden.from_round,
+            Table::Evidence => !hidden.contains(EvidenceRecord::decode(value)?.round),
             Table::Rounds => {
                 let round = key.last_chunk().map(|bytes| u32::from_be_bytes(*bytes));
-                round.is_some_and(|round| round < hidden.from_round)
+                round.is_some_and(|round| !hidden.contains(round))
             }
             Table::Answers => !hidden.has_closed,
             _ => false,

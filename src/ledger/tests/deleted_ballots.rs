@@ -625,3 +625,32 @@ fn an_old_snapshot_rises_only_for_a_deletion_that_concerns_it() {
         [Level::Seven, Level::One, Level::One]
     );
 }
+
+#[test]
+fn an_export_is_compared_only_with_a_whole_index_and_in_parts() {
+    let mut world = World::at(Level::Six).and_agents(1);
+    for _ in 0..10_001 {
+        let (proposal, step) = (world.propose(), Step::Cancel);
+        world.admin(Command::Step { proposal, step }).unwrap();
+    }
+    world.apply(raising(Level::Seven));
+    let record = |world: &mut World, after: u32, last_closing: u32| {
+        let closings = (after + 1..=last_closing).map(|it| (Ordinal(it.into()), None));
+        let act = acts::RecordExport {
+            space: name(DEFAULT_SPACE),
+            digest: Digest::of(EXPORT),
+            last_closing,
+            ballots_root: Some(acts::RecordExport::root(closings)),
+            after_closing: Some(after),
+        };
+        let answer = world.act(Principal::Administrator, act.into());
+        answer.map_or_else(|it| it.to_string(), |_| String::new())
+    };
+    assert!(record(&mut world, 0, 1).contains("still indexing"));
+    while world.ledger.is_due(LedgerTime(world.now)) {
+        world.tick_at(world.now);
+    }
+    assert!(record(&mut world, 0, 10_001).contains("at most 10000 closings"));
+    assert_eq!(record(&mut world, 0, 10_000), "");
+    assert_eq!(record(&mut world, 10_000, 10_001), "");
+}
