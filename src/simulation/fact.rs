@@ -4,6 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Fact {
@@ -39,6 +40,16 @@ pub struct Ballot {
 }
 
 impl Ballot {
+    /// Reads an item of a proposal's list of votes.
+    pub(crate) fn listed(proposal: &str, vote: &Value) -> Self {
+        Self {
+            proposal: proposal.to_owned(),
+            round: serde_json::from_value(vote["round"].clone()).unwrap(),
+            voter: vote["voter"].as_str().unwrap().to_owned(),
+            choice: vote["vote"].as_str().map(str::to_owned),
+        }
+    }
+
     /// Whether this ballot, as a node lists it, is the one that a client has sent.
     #[must_use]
     pub fn shows(&self, sent: &Self) -> bool {

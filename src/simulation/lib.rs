@@ -10,11 +10,14 @@
 //! | [`cluster`] | nodes and an operator in that world; scenarios use it |
 //! | [`invariants`] | what must always be true |
 //! | [`plan`], [`faults`], [`lies`], [`run`] | a run that the seed alone chooses |
+//! | [`rotation`], `replacement`, `deletions`, `backup` | the operator's work during such a run |
 //! | [`protocol`], [`order`], [`fact`] | the messages between the driver and its guests |
 
 #![allow(clippy::unwrap_used, clippy::panic, reason = "only tests use it")]
 
+mod backup;
 pub mod cluster;
+mod deletions;
 pub mod fact;
 pub mod faults;
 pub mod invariants;
@@ -23,6 +26,7 @@ pub mod order;
 pub mod plan;
 pub mod pretender;
 pub mod protocol;
+mod replacement;
 mod review;
 pub mod rotation;
 pub mod run;

@@ -13,6 +13,8 @@ pub const CLUB_MEMBERS: u32 = 8;
 pub const CLUB_KEYS: u32 = 50;
 /// The number of electors of each vote in the club, of whom one leaves.
 pub const CLUB_ELECTORS: u64 = 3;
+/// The title of each vote in the club begins with this.
+pub const CLUB_TITLE: &str = "Motion before";
 /// The port at which a program takes orders.
 pub const PORT: u16 = 9000;
 

@@ -29,6 +29,12 @@ pub struct Plan {
     pub lies: Vec<Lie>,
     /// The node whose seat gets a new key.
     pub rotated: Option<u64>,
+    /// The node that a new one replaces.
+    pub replaced: Option<u64>,
+    /// Whether texts are erased, and ballots and a space are deleted.
+    pub deletes: bool,
+    /// Whether the cluster is restored in the end, from a backup that was saved during the faults.
+    pub restores: bool,
     /// A planted bug: the clients pass stale reads off as linearizable.
     pub stale_reads: bool,
 }
@@ -55,7 +61,7 @@ impl Plan {
         let mut faults = some_of(&Fault::ALL, random);
         // With fewer voters, no majority can outvote a wrong clock.
         faults.retain(|fault| voters >= 3 || *fault != Fault::WrongClock);
-        Self {
+        let mut plan = Self {
             seed,
             voters,
             witnesses,
@@ -70,8 +76,17 @@ impl Plan {
             lies,
             rotated: Some(random.between(1, voters + witnesses))
                 .filter(|_| random.chance(400) && may_lie),
+            replaced: None,
+            deletes: random.chance(400) && level == newest,
+            restores: false,
             stale_reads: false,
+        };
+        // A lost node would be a second fault beside the liar, and a backup takes the word of one node.
+        if plan.lies.is_empty() && plan.rotated.is_none() {
+            plan.replaced = (random.chance(350) && voters >= 3).then_some(plan.suspect);
+            plan.restores = random.chance(400) && plan.replaced.is_none();
         }
+        plan
     }
 }
 

@@ -10,9 +10,10 @@ use aegis_verify::{BundleFile, Check, Checks, Pin, read_audit_export};
 use serde_json::{Value, json};
 
 use crate::cluster::{AGENTS, Cluster, OPERATOR};
+use crate::deletions::{Deletions, exported_ballots, exported_bundle};
 use crate::fact::Ballot;
 use crate::invariants::Invariant;
-use crate::order::CLUB_ELECTORS;
+use crate::order::{CLUB_ELECTORS, CLUB_TITLE};
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
 
@@ -34,30 +35,41 @@ const EXPECTED: [&str; 6] = [
     "election_timeout_short",
 ];
 
-pub(crate) fn review(
-    cluster: &mut Cluster,
-    clients: ProcessId,
-    disturbances: &[Range<u64>],
-    rotation: Option<&Rotation>,
-) {
-    cluster.note(OPERATOR, "* all faults have ended");
-    let liars = cluster.invariants.liars().clone();
-    for liar in &liars {
-        catches_up(cluster, *liar);
-        cluster.kill(*liar);
-    }
-    trust_right_clocks(cluster);
-    if recovers(cluster) {
-        let exit = cluster.wait_for_exit(clients);
-        assert_eq!(exit.code, Some(0), "{exit:?}");
-        finishes_its_work(cluster);
-        if let Some(rotation) = rotation {
-            rotation.review(cluster);
+pub(crate) struct Review<'r> {
+    /// The process of the clients, until it has ended.
+    pub(crate) clients: Option<ProcessId>,
+    /// The times in which a ballot may not have reached the seats.
+    pub(crate) disturbances: Vec<Range<u64>>,
+    pub(crate) rotation: Option<&'r Rotation>,
+    pub(crate) deletions: Option<&'r mut Deletions>,
+}
+
+impl Review<'_> {
+    pub(crate) fn check(&mut self, cluster: &mut Cluster) {
+        cluster.note(OPERATOR, "* all faults have ended");
+        let liars = cluster.invariants.liars().clone();
+        for liar in &liars {
+            catches_up(cluster, *liar);
+            cluster.kill(*liar);
         }
-        cluster.cli("cluster compare");
-        check_proposals(cluster, disturbances);
+        trust_right_clocks(cluster);
+        if recovers(cluster) {
+            if let Some(clients) = self.clients.take() {
+                let exit = cluster.wait_for_exit(clients);
+                assert_eq!(exit.code, Some(0), "{exit:?}");
+            }
+            finishes_its_work(cluster);
+            if let Some(rotation) = self.rotation {
+                rotation.review(cluster);
+            }
+            if let Some(deletions) = &mut self.deletions {
+                deletions.review(cluster);
+            }
+            cluster.cli("cluster compare");
+            check_proposals(cluster, &self.disturbances, self.deletions.is_some());
+        }
+        check_audit_logs(cluster);
     }
-    check_audit_logs(cluster);
 }
 
 /// The liar runs honest code again, but maybe from an older copy of its folder.
@@ -146,29 +158,15 @@ fn finishes_its_work(cluster: &mut Cluster) {
     Invariant::Recovery.require(is_true.is_some(), || format!("the doctor says {report}"));
 }
 
-/// Reads all pages of a list.
-fn list(cluster: &mut Cluster, path: &str, name: &str) -> Vec<Value> {
-    let (node, mut items, mut cursor) = (cluster.running()[0], Vec::new(), String::new());
-    loop {
-        let page = cluster
-            .get(node, &format!("{path}?limit=100{cursor}"))
-            .is(200);
-        items.extend(page[name].as_array().unwrap().iter().cloned());
-        match page["next_cursor"].as_str() {
-            Some(next) => cursor = format!("&cursor={next}"),
-            None => return items,
-        }
-    }
-}
-
 fn text(value: &Value) -> String {
     value.as_str().unwrap().to_owned()
 }
 
-fn check_proposals(cluster: &mut Cluster, disturbances: &[Range<u64>]) {
+/// With `has_deleted`, the club is gone, and the export must have all other ballots.
+fn check_proposals(cluster: &mut Cluster, disturbances: &[Range<u64>], has_deleted: bool) {
     let trusts_raft = cluster.invariants.liars().is_empty();
     let mut stored = BTreeMap::new();
-    for proposal in list(cluster, "/proposals", "proposals") {
+    for proposal in cluster.list("/proposals", "proposals") {
         let (title, id) = (text(&proposal["title"]), text(&proposal["proposal_id"]));
         if title.starts_with("Motion") {
             let twin = stored.insert(title.clone(), id);
@@ -178,14 +176,18 @@ fn check_proposals(cluster: &mut Cluster, disturbances: &[Range<u64>]) {
         }
     }
     for (title, id) in &cluster.invariants.clients.proposals {
-        let is_kept = stored.get(title) == Some(id);
+        let is_deleted = has_deleted && title.starts_with(CLUB_TITLE);
+        let is_kept = stored.get(title) == Some(id) || is_deleted;
         Invariant::NothingLost.require(is_kept || !trusts_raft, || {
             format!("{title} was acknowledged as {id}")
         });
     }
     let statements = cluster.invariants.signatures.certified.clone();
     for proposal in stored.into_values() {
-        let listed = ballots(cluster, &proposal);
+        let listed = match has_deleted {
+            true => exported_ballots(cluster, &proposal),
+            false => listed_ballots(cluster, &proposal),
+        };
         let clients = &cluster.invariants.clients;
         let missing = clients.first_missing(clients.acknowledged.len(), &proposal, &listed);
         Invariant::NothingLost.require(missing.is_none() || !trusts_raft, || {
@@ -199,7 +201,7 @@ fn check_proposals(cluster: &mut Cluster, disturbances: &[Range<u64>]) {
             .iter()
             .filter(|it| it.proposal.to_string() == proposal);
         for statement in BTreeMap::from_iter(rounds.map(|it| (it.round, it))).into_values() {
-            verify_bundle(cluster, statement);
+            verify_bundle(cluster, statement, has_deleted);
             if statement.outcome != Outcome::Contested {
                 check_count(cluster, statement, &listed, disturbances);
             }
@@ -207,33 +209,34 @@ fn check_proposals(cluster: &mut Cluster, disturbances: &[Range<u64>]) {
     }
 }
 
-fn ballots(cluster: &mut Cluster, proposal: &str) -> Vec<Ballot> {
-    let votes = list(cluster, &format!("/proposals/{proposal}/votes"), "votes");
-    let ballot = |vote: &Value| Ballot {
-        proposal: proposal.to_owned(),
-        round: serde_json::from_value(vote["round"].clone()).unwrap(),
-        voter: text(&vote["voter"]),
-        choice: vote["vote"].as_str().map(str::to_owned),
-    };
-    votes.iter().map(ballot).collect()
+fn listed_ballots(cluster: &mut Cluster, proposal: &str) -> Vec<Ballot> {
+    let votes = cluster.list(&format!("/proposals/{proposal}/votes"), "votes");
+    Vec::from_iter(votes.iter().map(|vote| Ballot::listed(proposal, vote)))
 }
 
-fn verify_bundle(cluster: &mut Cluster, statement: &Statement) {
-    let path = format!(
-        "/proposals/{}/bundle?round={}",
-        statement.proposal, statement.round
-    );
-    let (bundle, genesis) = (
-        cluster.get(cluster.running()[0], &path).text,
-        cluster.genesis(),
-    );
+fn verify_bundle(cluster: &mut Cluster, statement: &Statement, has_deleted: bool) {
+    let proposal = statement.proposal.to_string();
+    let path = format!("/proposals/{proposal}/bundle?round={}", statement.round);
+    let closing = (statement.ordinal.0, statement.index.0);
+    let bundle = match has_deleted {
+        true => exported_bundle(cluster, &proposal, closing).unwrap_or_default(),
+        false => cluster.get(cluster.running()[0], &path).text,
+    };
+    let genesis = cluster.genesis();
     let mut report = Vec::<Check>::new();
     let checks = &mut Checks::new(&mut report);
     let proven = BundleFile::open(checks, Cursor::new(bundle)).and_then(|file| {
         let genesis = file.genesis(checks, Pin::Genesis(&genesis))?;
         file.recount(checks, &genesis, Vec::new())
     });
-    let is_proven = proven.is_ok_and(|it| it.decision().statement == *statement);
+    let is_proven = proven.is_ok_and(|proven| {
+        let mut certified = proven.decision().statement.clone();
+        if has_deleted {
+            // The export keeps its bundle of a closing that is certified again after a restore.
+            certified.incarnation = statement.incarnation;
+        }
+        certified == *statement
+    });
     Invariant::OneResult.require(is_proven, || {
         format!("{path} does not prove {statement:?}: {report:?}")
     });

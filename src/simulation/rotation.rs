@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::cluster::{AGENTS, BallotTerms, Cluster, PATIENCE};
+use crate::cluster::{Cluster, PATIENCE};
 use crate::faults::restart;
 use crate::invariants::Invariant;
 
@@ -14,39 +14,30 @@ const KEYS: &str = "/signers/decisions/jwks";
 
 pub struct Rotation {
     pub node: u64,
-    /// Two certified proposals. The first request for a signature has the seats make the signing key.
-    subjects: [String; 2],
-    terms: BallotTerms,
-    voters: u32,
+    /// A certified proposal. The request for its signature has the seats make the signing key.
+    subject: String,
+    /// The proposal of the new key.
+    proposal: String,
     is_swapped: bool,
     /// The public key, once all seats have had shares of it.
     shared_key: Option<Value>,
 }
 
 impl Rotation {
-    /// Proposes the new key. The cluster must be calm, and must have no proposal yet.
+    /// Proposes the new key. The cluster must be calm.
     pub fn propose(cluster: &mut Cluster, node: u64) -> Self {
         cluster.cli_ok("act allow-signers");
-        let subjects = ["First", "Second"].map(|title| cluster.decide(1, title));
-        cluster.certificate(1, &subjects[1]);
+        let subject = certified_subject(cluster, 1);
         let asked = cluster.cli_json(&format!(
             "committee rotate-key node-{node} --out {KEY_FILE}"
         ));
         Self {
             node,
-            subjects,
-            terms: cluster.ballot(1, asked["proposal_id"].as_str().unwrap()),
-            voters: 0,
+            subject,
+            proposal: asked["proposal_id"].as_str().unwrap().to_owned(),
             is_swapped: false,
             shared_key: None,
         }
-    }
-
-    fn request(&self, cluster: &mut Cluster, subject: usize) {
-        cluster.spawn_cli(&format!(
-            "act request-signature {} decisions",
-            self.subjects[subject]
-        ));
     }
 
     /// Has the seats begin the signing key, unless the node `via` shows one.
@@ -56,26 +47,16 @@ impl Rotation {
         };
         let keys = &committee.body["joint_keys"];
         if keys["has_signing_key"] != true {
-            self.request(cluster, 0);
+            request_signature(cluster, &self.subject);
         } else if keys["lacking_shares"] == 0 && self.shared_key.is_none() {
             self.shared_key = cluster.get_stale(via, KEYS).map(|it| it.body);
         }
     }
 
     /// Lets the agents approve the new key.
-    pub fn vote(&mut self, cluster: &mut Cluster, via: u64) {
-        while self.voters < AGENTS {
-            let claims = cluster.claims(&self.terms, self.voters + 1, "for");
-            let answer = cluster.try_post(
-                via,
-                "/votes",
-                None,
-                &Cluster::signed(self.voters + 1, &claims),
-            );
-            if answer.is_none_or(|it| it.status >= 500 || it.status == 429) {
-                return;
-            }
-            self.voters += 1;
+    pub fn vote(&self, cluster: &mut Cluster, via: u64) {
+        if !self.is_swapped {
+            cluster.try_approve(via, &self.proposal);
         }
     }
 
@@ -101,7 +82,6 @@ impl Rotation {
     /// Takes the remaining steps after the faults have ended. A liar may have lost ballots, or have stopped the cluster.
     pub fn finish(&mut self, cluster: &mut Cluster, via: u64) {
         cluster.within(PATIENCE, |cluster| {
-            self.voters = 0;
             self.want_key(cluster, via);
             self.vote(cluster, via);
             cluster.run_for(Duration::from_secs(1));
@@ -115,9 +95,10 @@ impl Rotation {
     /// must say so.
     pub fn review(&self, cluster: &mut Cluster) {
         let via = cluster.running()[0];
-        let path = format!("/proposals/{}/signature", self.subjects[1]);
+        let subject = certified_subject(cluster, via);
+        let path = format!("/proposals/{subject}/signature");
         let kept = cluster.within(PATIENCE, |cluster| {
-            self.request(cluster, 1);
+            request_signature(cluster, &subject);
             cluster.run_for(Duration::from_secs(2));
             let signature = cluster.get_stale(via, &path);
             let is_signed = signature.is_some_and(|it| it.body["status"] == "signed");
@@ -131,4 +112,14 @@ impl Rotation {
             format!("the doctor says {}", cluster.doctor())
         });
     }
+}
+
+fn certified_subject(cluster: &mut Cluster, via: u64) -> String {
+    let subject = cluster.decide(via, "Subject");
+    cluster.certificate(via, &subject);
+    subject
+}
+
+fn request_signature(cluster: &mut Cluster, subject: &str) {
+    cluster.spawn_cli(&format!("act request-signature {subject} decisions"));
 }

@@ -4,12 +4,15 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use std::time::Duration;
 
+use crate::backup::Backup;
 use crate::cluster::{AGENTS, CLIENTS, Cluster};
-use crate::faults::{Fault, Repair};
+use crate::deletions::{Deletions, WAITING_TIME};
+use crate::faults::{Fault, Repair, once};
 use crate::lies::Lie;
 use crate::order::Load;
 use crate::plan::Plan;
-use crate::review;
+use crate::replacement::Replacement;
+use crate::review::Review;
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
 
@@ -30,6 +33,9 @@ pub struct Run {
     plan: Plan,
     club: Option<String>,
     rotation: Option<Rotation>,
+    replacement: Option<Replacement>,
+    deletions: Option<Deletions>,
+    backup: Option<Backup>,
     ongoing: Vec<Ongoing>,
     /// The times in which a ballot may not have reached the seats.
     disturbances: Vec<Range<u64>>,
@@ -50,6 +56,7 @@ impl Run {
         cluster.note(CLIENTS, format_args!("{plan:?}"));
         cluster.keep_entries(plan.kept_entries);
         cluster.hold_at_level(plan.level);
+        cluster.set("storage.cleaning_interval_s", 1);
         cluster.start_all();
         cluster.attest(AGENTS);
         if plan.secret_votes {
@@ -60,6 +67,11 @@ impl Run {
         let rotation = plan
             .rotated
             .map(|node| Rotation::propose(&mut cluster, node));
+        let deletions = club.as_deref().filter(|_| plan.deletes);
+        let deletions = deletions.map(|club| Deletions::order(&mut cluster, club));
+        let replacement = plan
+            .replaced
+            .map(|node| Replacement::prepare(&mut cluster, node));
         if plan.lies.contains(&Lie::SetBack) {
             cluster.copy_folder(plan.suspect);
         }
@@ -69,9 +81,12 @@ impl Run {
         }
         Self {
             cluster,
-            plan,
             club,
             rotation,
+            replacement,
+            deletions,
+            backup: plan.restores.then(Backup::default),
+            plan,
             ongoing: Vec::new(),
             disturbances: Vec::new(),
         }
@@ -86,8 +101,15 @@ impl Run {
             let pause =
                 Duration::from_millis(self.cluster.world.random.below(self.plan.pause_ms_max));
             self.run_until(ends_at.min(self.cluster.world.now() + pause));
+            self.delete();
             self.begin_any();
             self.rotate();
+            self.replace();
+            if let Some(backup) = &mut self.backup
+                && self.cluster.world.random.chance(150)
+            {
+                backup.advance(&mut self.cluster);
+            }
         }
         while !self.ongoing.is_empty() {
             self.repair(0);
@@ -99,40 +121,84 @@ impl Run {
                 .into_iter()
                 .find(|id| *id != self.plan.suspect);
             rotation.finish(&mut self.cluster, honest.unwrap());
+        }
+        if let Some(replacement) = &mut self.replacement {
+            replacement.finish(&mut self.cluster);
+        }
+        if self.rotation.is_some() || self.replacement.is_some() {
             // A seat without its new key holds no ballots.
             self.disturbances.push(began_ms..self.cluster.now_ms());
         }
-        review::review(
-            &mut self.cluster,
-            clients,
-            &self.disturbances,
-            self.rotation.as_ref(),
-        );
+        let mut review = Review {
+            clients: Some(clients),
+            disturbances: self.disturbances.clone(),
+            rotation: self.rotation.as_ref(),
+            deletions: self.deletions.as_mut(),
+        };
+        review.check(&mut self.cluster);
+        if let Some(backup) = self.backup.take() {
+            backup.restore(&mut self.cluster);
+            review.disturbances.push(began_ms..self.cluster.now_ms());
+            review.check(&mut self.cluster);
+        }
     }
 
-    /// Takes some of the next steps of the rotation, through a node that no fault hits.
+    /// Returns the nodes whose processes no further fault may hit.
+    fn occupied(&self) -> BTreeSet<u64> {
+        let leaving = self.replacement.iter().filter(|it| it.has_begun());
+        let hit = self.ongoing.iter().flat_map(|it| it.occupied.clone());
+        hit.chain(leaving.map(|it| it.old)).collect()
+    }
+
+    fn is_calm(&self, node: u64) -> bool {
+        !self.occupied().contains(&node) && self.ongoing.iter().all(|it| it.node != node)
+    }
+
+    /// Returns an honest node that no fault hits.
+    fn calm_node(&self) -> Option<u64> {
+        let mut running = self.cluster.running().into_iter();
+        running.find(|node| self.is_calm(*node) && *node != self.plan.suspect)
+    }
+
+    /// Lets the orders fall due after each export, so that the next fault hits the nodes while they delete.
+    fn delete(&mut self) {
+        if let Some(deletions) = &mut self.deletions
+            && deletions.advance(&mut self.cluster)
+        {
+            self.begin(
+                "Waiting".to_owned(),
+                self.plan.suspect,
+                Vec::new(),
+                true,
+                |it| once(it, |it| it.skip(WAITING_TIME)),
+            );
+        }
+    }
+
+    fn replace(&mut self) {
+        let (via, is_calm) = (self.calm_node(), self.is_calm(self.plan.suspect));
+        if let (Some(replacement), Some(via)) = (&mut self.replacement, via)
+            && (replacement.has_begun() || is_calm)
+        {
+            replacement.advance(&mut self.cluster, via);
+        }
+    }
+
+    /// Takes some of the next steps of the rotation.
     fn rotate(&mut self) {
-        let Some(rotation) = &mut self.rotation else {
+        let (via, is_calm) = (
+            self.calm_node(),
+            self.plan.rotated.is_some_and(|it| self.is_calm(it)),
+        );
+        let (Some(rotation), Some(via)) = (&mut self.rotation, via) else {
             return;
-        };
-        let is_free = |node: &u64| {
-            self.ongoing
-                .iter()
-                .all(|it| it.node != *node && !it.occupied.contains(node))
         };
         let cluster = &mut self.cluster;
-        let Some(via) = cluster
-            .running()
-            .into_iter()
-            .find(|id| is_free(id) && *id != self.plan.suspect)
-        else {
-            return;
-        };
         rotation.want_key(cluster, via);
         if cluster.world.random.chance(500) {
             rotation.vote(cluster, via);
         }
-        if cluster.world.random.chance(200) && is_free(&rotation.node) {
+        if cluster.world.random.chance(200) && is_calm {
             rotation.swap(cluster, via);
         }
     }
@@ -185,7 +251,7 @@ impl Run {
     }
 
     fn begin_any(&mut self) {
-        let occupied = BTreeSet::from_iter(self.ongoing.iter().flat_map(|it| it.occupied.clone()));
+        let occupied = self.occupied();
         let is_free = |node: &u64| !occupied.contains(node);
         let (all, leader, suspect) = (
             self.cluster.ids(),

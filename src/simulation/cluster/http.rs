@@ -160,6 +160,20 @@ impl Cluster {
         answer.filter(|answer| answer.status == 200)
     }
 
+    /// Reads all pages of a list from the first running node. `name` is the member that has the items.
+    #[track_caller]
+    pub fn list(&mut self, path: &str, name: &str) -> Vec<Value> {
+        let (node, mut items, mut cursor) = (self.running()[0], Vec::new(), String::new());
+        loop {
+            let page = self.get(node, &format!("{path}?limit=100{cursor}")).is(200);
+            items.extend(page[name].as_array().unwrap().iter().cloned());
+            match page["next_cursor"].as_str() {
+                Some(next) => cursor = format!("&cursor={next}"),
+                None => return items,
+            }
+        }
+    }
+
     /// Waits until the node's own data meet a condition.
     #[track_caller]
     pub fn shown(&mut self, id: u64, path: &str, condition: impl Fn(&Value) -> bool) -> Value {

@@ -60,7 +60,7 @@ impl Cluster {
     /// Begins a graceful stop. Returns false if the node takes no orders yet.
     pub fn ask_to_stop(&mut self, id: u64) -> bool {
         self.note(id, "* is asked to stop");
-        self.may_end.insert(self.process(id));
+        self.allow_end(id);
         self.send_order(id, &NodeOrder::Stop).is_some()
     }
 
@@ -74,7 +74,14 @@ impl Cluster {
     /// Removes a running node from the members, and then kills it for good.
     pub fn remove(&mut self, id: u64) {
         self.cli_ok(&format!("cluster remove {id} --force --yes"));
-        self.kill(id);
+        self.discard(id);
+    }
+
+    /// Gives up a node that is no member any more.
+    pub(crate) fn discard(&mut self, id: u64) {
+        if self.runs(id) {
+            self.kill(id);
+        }
         self.nodes.remove(&id);
     }
 
@@ -90,9 +97,14 @@ impl Cluster {
         self.world.set_paused(self.process(id), is_paused);
     }
 
+    /// Lets the present process of a node end without violating an invariant.
+    pub fn allow_end(&mut self, id: u64) {
+        self.may_end.extend(self.nodes[&id].process);
+    }
+
     pub fn set_disk(&mut self, id: u64, disk: Disk) {
         if matches!(disk, Disk::Full | Disk::Failing) {
-            self.may_end.extend(self.nodes[&id].process);
+            self.allow_end(id);
         }
         self.world.change_machine(id, |machine| machine.disk = disk);
     }

@@ -5,6 +5,7 @@ use std::fs;
 use serde_json::{Value, json};
 
 use super::{API_PORT, Cluster, OPERATOR, PEER_PORT};
+use crate::invariants::Invariants;
 use crate::world::{Exit, ProcessId, address, disk};
 
 impl Cluster {
@@ -100,6 +101,25 @@ impl Cluster {
         fs::copy(self.world.path(key), self.file(id, "seat-key.pem")).unwrap();
         self.start(id);
         self.node_ready(id);
+    }
+
+    /// Creates all nodes again from a snapshot and their seat keys, and starts them. The invariants begin anew. Returns
+    /// what the command prints.
+    pub fn restore(&mut self, snapshot: &str) -> String {
+        let mut line = format!("restore {snapshot} --operator c/operator");
+        for id in self.ids() {
+            self.kill(id);
+            let lost = format!("lost-{id}-{}", self.now_ms());
+            line += &format!(" --host 127.0.0.{id}");
+            if self.file(id, "seat-key.pem").exists() {
+                line += &format!(" --seat-key {lost}/seat-key.pem");
+            }
+            fs::rename(self.file(id, ""), self.world.path(lost)).unwrap();
+        }
+        let said = self.cli_ok(&line);
+        self.invariants = Invariants::default();
+        self.start_all();
+        said
     }
 
     pub fn is_ready(&mut self, id: u64) -> bool {

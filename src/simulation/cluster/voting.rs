@@ -149,6 +149,20 @@ impl Cluster {
         }
     }
 
+    /// Lets the agents vote for a proposal that is open, until a request fails.
+    pub fn try_approve(&mut self, id: u64, proposal: &str) {
+        let Some(terms) = self.try_ballot(id, proposal) else {
+            return;
+        };
+        for voter in 1..=AGENTS {
+            let ballot = Self::signed(voter, &self.claims(&terms, voter, "for"));
+            let answer = self.try_post(id, "/votes", None, &ballot);
+            if answer.is_none_or(|it| it.status >= 500) {
+                return;
+            }
+        }
+    }
+
     /// Returns the id of a new proposal that all agents have approved.
     #[track_caller]
     pub fn decide(&mut self, id: u64, title: &str) -> String {

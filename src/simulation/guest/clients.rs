@@ -10,7 +10,7 @@ use aegis_ledger::acts::Delegate;
 use aegis_ledger::{AgentId, Choice, DelegationScope, Principal};
 use aegis_sim::random::Random;
 use aegis_simulation::fact::{Ballot, Fact};
-use aegis_simulation::order::{AGENTS, CLUB_KEYS, CLUB_MEMBERS, Load};
+use aegis_simulation::order::{AGENTS, CLUB_KEYS, CLUB_MEMBERS, CLUB_TITLE, Load};
 use aegis_testkit::{id, secret};
 use anyhow::{Result, anyhow};
 use futures::future::{join, join_all};
@@ -132,7 +132,7 @@ impl Clients<'_> {
             to: delegate.0.clone(),
         };
         client.act(act.into(), Some(&signer)).await?;
-        let title = format!("Motion before {} leaves", leaver.0);
+        let title = format!("{CLUB_TITLE} {} leaves", leaver.0);
         let document = json!({
             "title": title, "description": "", "type": "decision", "content": {}, "open": true, "voting_period_s": 20,
             "space": club, "electorate": [delegate.0, opponent.0, leaver.0],

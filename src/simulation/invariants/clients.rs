@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::Invariant;
 use crate::fact::{Ballot, Fact};
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub struct ClientHistory {
     /// The id of each acknowledged proposal, by its title.
     pub proposals: BTreeMap<String, String>,

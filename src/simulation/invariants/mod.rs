@@ -31,6 +31,7 @@ pub enum Invariant {
     HonestNodesRun,
     Recovery,
     KeyKept,
+    OrdersKept,
 }
 
 impl fmt::Display for Invariant {
@@ -48,6 +49,9 @@ impl fmt::Display for Invariant {
             Self::HonestNodesRun => "no node panics or ends, and no honest node is distrusted",
             Self::Recovery => "once the faults end, the cluster works and the doctor says so",
             Self::KeyKept => "one seat cannot lock the signing key",
+            Self::OrdersKept => {
+                "an export succeeds, and the orders to erase and delete are carried out"
+            }
         };
         write!(f, "invariant {} ({sentence})", *self as u8)
     }

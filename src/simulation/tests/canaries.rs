@@ -8,6 +8,7 @@ use aegis_simulation::invariants::Invariant;
 use aegis_simulation::plan::Plan;
 use aegis_simulation::protocol::Disk;
 use aegis_simulation::run::Run;
+use aegis_simulation::world::disk;
 
 use crate::seeds::calm_plan;
 use crate::support::{WITNESS, begun, seconds};
@@ -78,6 +79,25 @@ fn an_acknowledgement_of_a_write_that_is_not_stored() {
     assert_names(
         failure(run, |run| run.play(seconds(1))),
         Invariant::NothingLost,
+    );
+}
+
+#[test]
+fn a_copy_of_an_erased_text_that_stays_in_a_folder() {
+    let run = Run::new(Plan {
+        voters: 1,
+        witnesses: 0,
+        has_committee: false,
+        deletes: true,
+        ..calm_plan(1)
+    });
+    disk::copy(
+        &run.cluster.file(1, "store/db"),
+        &run.cluster.file(1, "store/copy"),
+    );
+    assert_names(
+        failure(run, |run| run.play(seconds(1))),
+        Invariant::OrdersKept,
     );
 }
 

@@ -139,3 +139,24 @@ fn a_seat_that_is_lost_during_a_rotation_does_not_lock_the_signing_key() {
     });
     assert_tables_agree(&mut cluster);
 }
+
+#[test]
+fn a_replacement_does_not_recommend_a_proposal_for_its_title() {
+    let mut cluster = begun(Cluster::with_committee());
+    let other_key = cluster.cli_json("committee rotate-key node-2 --out other.pem");
+    let same_title = cluster.propose(1, "Another key for seat node-2").proposal;
+    let new = cluster.add_node("--replaces 2");
+    cluster.start(new);
+    let replace = format!("cluster replace 2 --with {new} --yes");
+    let said = cluster.cli_ok(&replace);
+    let (recommended, _) = said.split_once(' ').unwrap();
+    assert!(
+        other_key["proposal_id"] != recommended && same_title != recommended,
+        "{said}"
+    );
+    assert_eq!(cluster.cli_ok(&replace), said);
+
+    cluster.try_approve(1, recommended);
+    cluster.certificate(1, recommended);
+    assert!(cluster.cli_ok(&replace).contains("has replaced node 2"));
+}

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use aegis_crypto::Digest;
 use aegis_simulation::cluster::{Cluster, proposal};
-use aegis_simulation::invariants::Invariants;
 use aegis_testkit::files::files_with;
 use serde_json::{Value, json};
 
@@ -42,21 +41,6 @@ fn wait_until_done(cluster: &mut Cluster, number: u32) {
     assert_tables_agree(cluster);
 }
 
-fn restore(cluster: &mut Cluster, snapshot: &str) -> String {
-    let mut line = format!("restore {snapshot} --operator c/operator");
-    for id in cluster.ids() {
-        cluster.kill(id);
-        let lost = cluster.world.path(format!("lost-{id}"));
-        fs::remove_dir_all(&lost).ok();
-        fs::rename(cluster.file(id, ""), lost).unwrap();
-        line += &format!(" --host 127.0.0.{id} --seat-key lost-{id}/seat-key.pem");
-    }
-    let said = cluster.cli_ok(&line);
-    cluster.invariants = Invariants::default();
-    cluster.start_all();
-    said
-}
-
 #[test]
 fn migrations_and_deletions_survive_crashes_and_a_restore() {
     let mut cluster = Cluster::with_committee();
@@ -84,6 +68,11 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
     cluster.certificate(1, &later);
     let said = cluster.cli_ok("space record-export default --dir out");
     assert!(said.contains("the first 1 of 2 decisions"), "{said}");
+    let said = cluster.cli_ok("space show default");
+    assert!(
+        said.contains("kept for 7 days, and all after closing 1"),
+        "{said}"
+    );
     cluster.skip(DAY);
     cluster.cli_ok("space delete club");
     cluster.cli_ok("snapshot save waiting");
@@ -136,7 +125,7 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
     cluster.cli_ok("verify --export out --genesis c/genesis.json");
     cluster.cli_ok("snapshot save newest");
 
-    let said = restore(&mut cluster, "waiting");
+    let said = cluster.restore("waiting");
     assert!(said.contains("the space club, by deletion"), "{said}");
     cluster.run_for(Duration::from_secs(1));
     cluster.skip(DAY);
@@ -147,7 +136,7 @@ fn migrations_and_deletions_survive_crashes_and_a_restore() {
     wait_until_done(&mut cluster, 1);
     check(&mut cluster);
 
-    restore(&mut cluster, "level-6");
+    cluster.restore("level-6");
     cluster.get(1, "/spaces/club").is(404);
 }
 

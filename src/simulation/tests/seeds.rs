@@ -28,6 +28,9 @@ pub fn calm_plan(seed: u64) -> Plan {
         suspect: 1,
         lies: Vec::new(),
         rotated: None,
+        replaced: None,
+        deletes: false,
+        restores: false,
         ..Plan::of(seed)
     }
 }
@@ -55,6 +58,21 @@ fn the_invariants_hold_for_some_seeds() {
 fn members_leave_before_and_after_the_ballots_of_their_delegates() {
     let trace = trace(calm_plan(1), 20);
     for line in ["must be approved", "must not be approved"] {
+        assert!(trace.contains(line), "there is no line with `{line}`");
+    }
+}
+
+#[test]
+fn ballots_and_a_space_are_deleted_during_crashes_and_again_after_a_restore() {
+    let plan = Plan {
+        deletes: true,
+        restores: true,
+        faults: vec![Fault::PowerLoss, Fault::Transfer],
+        pause_ms_max: 2_000,
+        ..calm_plan(1)
+    };
+    let trace = trace(plan, 15);
+    for line in ["Waiting begins", "PowerLoss begins", "aegis restore"] {
         assert!(trace.contains(line), "there is no line with `{line}`");
     }
 }

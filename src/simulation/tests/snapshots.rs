@@ -1,12 +1,15 @@
 //! A seat signs only from tables that it can trust: snapshots from leaders that lie, honest snapshots while nodes are
 //! down, and comparisons of all nodes.
 
+use std::fs;
+
 use aegis_crypto::Certificate;
 use aegis_ledger::{ProposalNo, ProposalRecord, Record as _, key};
-use aegis_simulation::cluster::Cluster;
-use serde_json::Value;
+use aegis_simulation::cluster::{Cluster, proposal};
+use aegis_testkit::files::files_with;
+use serde_json::{Value, json};
 
-use crate::support::{WITNESS, begun, installs, with_store};
+use crate::support::{WITNESS, begun, installs, minutes, with_store};
 
 const UNCONFIRMED: &str = "tables_unconfirmed";
 
@@ -271,4 +274,74 @@ fn c5_seats_that_were_away_in_turns_return_through_the_log() {
     certifies(&mut cluster, 3);
     assert!(!cluster.has_logged(3, "replaced the tables"));
     outrun(&mut cluster);
+}
+
+#[test]
+fn a_comparison_finds_damage_in_an_old_log_entry() {
+    let mut cluster = begun(Cluster::of(1));
+    let word = "Xylophone9f27".repeat(10);
+    let mut large = proposal("Large", 3_600);
+    large["content"] = json!({"text": "x".repeat(60_000)});
+    // A start reads the last 8 MiB, and the few entries of a binary search for the terms.
+    for number in 0..175 {
+        if number == 27 {
+            cluster.propose(1, &word);
+        }
+        cluster.post(1, "/proposals", &large).is(201);
+    }
+    // The start moves the entries from the write-ahead log into table files.
+    cluster.stop(1);
+    cluster.start_all();
+    cluster.stop(1);
+    let files = files_with(&cluster.file(1, "store/db"), &word);
+    let (file, mut bytes, at) = files
+        .lines()
+        .find_map(|file| {
+            let bytes = fs::read(file).unwrap();
+            // Only the log is not compressed.
+            let at = bytes
+                .windows(word.len())
+                .position(|it| it == word.as_bytes())?;
+            Some((file, bytes, at))
+        })
+        .expect(&files);
+    bytes[at] ^= 1;
+    fs::write(file, bytes).unwrap();
+
+    cluster.start_all();
+    cluster.allow_end(1);
+    cluster.cli("cluster compare");
+    let error: String = cluster.logged(1, "storage failed").field("error");
+    assert!(
+        error.starts_with("the data of this node is damaged"),
+        "{error}"
+    );
+}
+
+#[test]
+fn an_erasure_leaves_the_log_to_two_seats_that_are_away() {
+    const CLEANED: &str = "erased texts were removed";
+    let mut cluster = Cluster::with_committee();
+    cluster.begin();
+    let erased = cluster.decide(1, "Roof");
+    cluster.certificate(1, &erased);
+    cluster.cli_ok(&format!("act erase-proposal {erased}"));
+    for id in [3, WITNESS] {
+        cluster.kill(id);
+    }
+    cluster.skip(minutes(8 * 24 * 60));
+    cluster.logged(1, "too few seats have this entry");
+    assert!(!cluster.has_logged(1, CLEANED) && !cluster.has_logged(2, CLEANED));
+
+    // Node 1 alone could not confirm a snapshot.
+    cluster.kill(2);
+    for id in [3, WITNESS] {
+        cluster.start(id);
+    }
+    cluster.ready();
+    let next = cluster.decide(1, "Door");
+    cluster.certified(1, &next);
+    for id in cluster.running() {
+        cluster.logged(id, CLEANED);
+    }
 }
