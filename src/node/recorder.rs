@@ -113,7 +113,8 @@ impl Recorder for LeaderRecorder {
             leader,
             has_wrong_tables: leader.is_some_and(|leader| comparisons.has_wrong_tables(leader)),
             is_behind,
-            applying: (applied < committed).then_some(applied + 1),
+            applying: (applied < committed.max(comparisons.applied_by_quorum()))
+                .then_some(applied + 1),
             now,
             overdue: due.filter(|due| *due < now.0),
             stamps_refused: admission.timestamps_refused(),

@@ -96,6 +96,7 @@ impl BackgroundTasks {
         self.spawn(reviewer.clone().schedule());
         self.spawn(reviewer.run());
         self.spawn(Arc::clone(&replica.comparisons).watch_contradictions());
+        self.spawn(Arc::clone(&replica.comparisons).watch_lag(Arc::clone(&replica.raft)));
     }
 
     fn clean_files(&mut self, setup: &NodeSetup, replica: &LedgerReplica) {

@@ -12,18 +12,21 @@
 //! | `survey` | asks the other nodes, and answers them |
 //! | `snapshots` | decides about a snapshot from the leader |
 //! | `retention` | keeps the entries in the log that too few seats have |
+//! | `lag` | finds out whether a quorum of seats has gone on without this node |
 //! | `review` | draws the conclusions from each comparison, and starts the daily one |
 //! | `findings` | the alarms and the complaints that follow |
 
 mod findings;
 mod hashing;
 mod history;
+mod lag;
 mod record;
 mod retention;
 mod review;
 mod snapshots;
 mod survey;
 
+use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use aegis_answers::node::Alarm;
@@ -66,6 +69,7 @@ pub(crate) struct Comparisons {
     /// Notified when a quorum of seats has signed another history.
     contradicted: Notify,
     findings: Mutex<Findings>,
+    applied_by_quorum: AtomicU64,
 }
 
 impl Comparisons {
@@ -90,6 +94,7 @@ impl Comparisons {
             queue: HashQueue::default(),
             contradicted: Notify::new(),
             findings: Mutex::default(),
+            applied_by_quorum: AtomicU64::default(),
         }))
     }
 

@@ -9,7 +9,7 @@ use aegis_simulation::cluster::{Cluster, proposal};
 use aegis_testkit::files::files_with;
 use serde_json::{Value, json};
 
-use crate::support::{WITNESS, begun, installs, minutes, with_store};
+use crate::support::{WITNESS, begun, installs, minutes, seconds, with_store};
 
 const UNCONFIRMED: &str = "tables_unconfirmed";
 
@@ -344,4 +344,25 @@ fn an_erasure_leaves_the_log_to_two_seats_that_are_away() {
     for id in cluster.running() {
         cluster.logged(id, CLEANED);
     }
+}
+
+#[test]
+fn a_seat_that_waits_for_a_snapshot_does_not_blame_the_leader() {
+    let mut cluster = begun(with_short_logs());
+    cluster.open(1, "Roof", 5);
+    cluster.settled();
+    cluster.kill(3);
+    let mut large = proposal("Large", 3_600);
+    let letters = Vec::from_iter(('#'..='~').filter(|it| *it != '\\'));
+    for _ in 0..24 {
+        let text = (0..60_000).map(|_| *cluster.world.random.pick(&letters).unwrap());
+        large["content"] = json!({"text": String::from_iter(text)});
+        cluster.post(1, "/proposals", &large).is(201);
+    }
+    outrun(&mut cluster);
+    cluster.set("storage.snapshot_mib_max", 1);
+    cluster.start(3);
+    cluster.run_for(seconds(20));
+    assert!(cluster.alarm(3, "snapshot_too_large").is_some());
+    assert!(!cluster.has_logged(3, "complains about its leader"));
 }
