@@ -87,10 +87,7 @@ impl Deletions {
         });
         Invariant::OrdersKept.require(is_done, || left.unwrap());
         let exit = cluster.cli("verify --export export --genesis c/genesis.json");
-        let has_committee = cluster.genesis().committee().is_some();
-        Invariant::OrdersKept.require(exit.code == Some(0) || !has_committee, || {
-            format!("{exit:?}")
-        });
+        Invariant::OrdersKept.require(exit.code == Some(0), || format!("{exit:?}"));
     }
 }
 
