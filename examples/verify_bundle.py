@@ -18,16 +18,13 @@ from verify_certificate import (
     require, shaped, verify,
 )  # fmt: skip
 from verify_count import Counted, Tally
+from verify_meeting import MEETING, MEETING_TERMS, check_meeting
 from verify_proofs import check_key
-from verify_round import GRACE_MS, LEEWAY_S, Round, instant, result_of
+from verify_round import GRACE_MS, Round, instant, result_of
 from verify_secret import DECRYPTION, SecretRound
 from verify_settings import settings_of
-from verify_signed import (
-    KEY, Cluster, Written, checkpoint, digest, holder, included, integer, root_of, signed,
-    tagged, unhex,
-)  # fmt: skip
+from verify_signed import KEY, Cluster, Written, checkpoint, digest, included, root_of, signed_act, tagged, unhex
 
-DAY_S = 86_400
 SEATS_MAX = 31
 # In the order of their numbers in the record of a closing.
 OUTCOMES = ["approved", "rejected", "no_quorum", "expired", "cancelled", "contested", "no_consensus"]
@@ -38,7 +35,7 @@ TERMS = {
     "method": str, "threshold": str, "power": str, "max_rounds": str, "critical": bool,
     "options": [{"id": str, "cost": str}], "budget": str, "electorate_size": str,
     "power_total_ppb": str, "electorate_root": str, "voting_digest": str, "quorum_required": str,
-    "tally_version": str, "joint_key?": str, "policy": {"*": None},
+    "tally_version": str, "joint_key?": str, "policy": {"*": None}, "meeting?": MEETING_TERMS,
 }  # fmt: skip
 AUDIT_ENTRY = {
     "seq": str, "index": str, "time_ms": str, "principal": str, "kind": str, "payload": str,
@@ -55,12 +52,9 @@ BUNDLE = {
     "omitted": [{"seat": str, "jws": str, "key": KEY}], "committee_changes": [str],
     "electorate": [{"id": str, "power_ppb": str, "credits": str, "delegate?": str}],
     "ballots": [{"jws": str, "key": KEY, "justification?": str}], "evidence": [EVIDENCE],
+    "departures?": [{"elector": str, "after_ballots": str}], "meeting?": MEETING,
 }  # fmt: skip
 RULING = {"rule": {"approve": bool, "proposal": str, "reason": str}}
-ORDER = {
-    "aud": str, "sub": str, "command": str, "digest": str, "jti?": str, "seq?": Written,
-    "iat": Written, "exp?": Written,
-}  # fmt: skip
 
 
 class Closing:
@@ -92,6 +86,8 @@ class Closing:
         bundle, statement = self.bundle, self.statement
         is_secret, vote = "joint_key" in bundle.get("terms", {}), None
         require(is_secret or "decryption" not in bundle, "the vote is not secret, and the bundle has a decryption")
+        needs_log = "meeting" in bundle.get("terms", {}) and statement["outcome"] != "cancelled"
+        require(needs_log == ("meeting" in bundle), "the log of a meeting is there, or is missing")
         if "voting" in statement:
             require("terms" in bundle, "voting opened, and the bundle has no terms")
             vote = (SecretRound if is_secret else Round)(bundle, self.cluster, statement)
@@ -105,6 +101,7 @@ class Closing:
         if statement["outcome"] == counted.outcome:
             proved = ", ".join([proved, *counted.elected])
             proved += f" (a tie between {' and '.join(counted.tied)})" if counted.tied else ""
+            proved += f" (a run-off between {' and '.join(counted.run_off)})" if counted.run_off else ""
         if vote is not None and not vote.settings and settings_of(self.document):
             proved += " (counted without the settings in its metadata)"
         if isinstance(vote, SecretRound):
@@ -115,8 +112,8 @@ class Closing:
     # Voting that never opened
 
     def check_nothing(self) -> tuple[Counted, str, bool]:
-        for part in ("electorate", "ballots", "evidence", "omitted"):
-            require(not self.bundle[part], f"voting never opened, and the bundle has {part}")
+        for part in ("electorate", "ballots", "evidence", "omitted", "departures"):
+            require(not self.bundle.get(part), f"voting never opened, and the bundle has {part}")
         require("terms" not in self.bundle and "ruling" not in self.bundle, "voting never opened")
         named = self.document.get("voting_deadline")
         closed_at, outcome = number(self.statement["closed_at"]), self.statement["outcome"]
@@ -143,6 +140,9 @@ class Closing:
         vote.check_terms()
         vote.take_ballots()
         self.check_ballots(vote)
+        vote.take_departures()
+        if "meeting" in self.bundle:
+            check_meeting(vote)
         if isinstance(vote, SecretRound) and "decryption" in self.bundle:
             counted = self.check_decryption(vote)
         else:
@@ -208,15 +208,7 @@ class Closing:
         about = (act["rule"]["proposal"], act["rule"]["approve"])
         here = (self.statement["proposal"], self.statement["outcome"] == "approved")
         require(about == here, "the ruling is about something else")
-        holder(self.cluster, arbiter, ruling["key"])
-        order = signed(ruling["statement"], "aegis-command+jws", ruling["key"]["public_key"], ORDER)
-        said = (order["aud"], order["sub"], order["command"], order["digest"])
-        wanted = (self.cluster.id, arbiter, "act", self.statement["ruling"])
-        require(said == wanted, "the arbiter has signed something else")
-        closed_s, iat = number(self.statement["closed_at"]) // 1_000, integer(order["iat"])
-        in_time = closed_s - DAY_S + LEEWAY_S <= iat <= closed_s + LEEWAY_S
-        in_time &= integer(order.get("exp", str(closed_s))) >= closed_s - LEEWAY_S
-        require(in_time, "the ruling was signed at another time")
+        signed_act(self.cluster, arbiter, ruling, number(self.statement["closed_at"]))
 
     def check_omitted(self, vote: Round) -> None:
         omitted, contested = self.bundle["omitted"], self.statement["outcome"] == "contested"
@@ -237,7 +229,7 @@ class Closing:
     def check_time(self, vote: Round, by_hand: bool) -> None:
         closed_at, early = number(self.statement["closed_at"]), vote.may_close_early()
         early &= self.statement["outcome"] != "contested" or vote.last_counts()
-        in_time = by_hand or early or closed_at > vote.deadline_ms + GRACE_MS
+        in_time = by_hand or early or closed_at > vote.ends_ms + GRACE_MS
         require(in_time, "it closed before its time")
 
     def check_hold(self, vote: Round, counted: Counted) -> None:

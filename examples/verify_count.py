@@ -8,7 +8,9 @@ from math import ceil
 from typing import Any, Callable, NamedTuple, Optional
 
 from verify_budget import budget
-from verify_options import ONE, Found, Marks, Profile, Rules, Weight, approval, condorcet, quadratic, sqrt_of
+from verify_options import (
+    ONE, Found, Marks, Profile, Rules, Weight, approval, by_majority, condorcet, quadratic, sqrt_of,
+)  # fmt: skip
 from verify_transfers import ranked_choice
 
 HOPS_MAX = 16
@@ -33,6 +35,8 @@ class Elector:
     confidence: int = ONE
     excluded: bool = False
     flagged: bool = False
+    # This has all electors with the ballots that they had when this one lost the right to vote.
+    at_departure: Optional[list["Elector"]] = None
 
 
 @dataclass
@@ -55,11 +59,13 @@ class Counted(NamedTuple):
     # The ids of the elected and the tied options, if the ballots have decided the outcome.
     elected: tuple[str, ...] = ()
     tied: tuple[str, ...] = ()
+    run_off: tuple[str, ...] = ()
 
 
 def caster_of(electors: list[Elector], place: int) -> Optional[Elector]:
     """Returns the elector whose ballot counts for the one at `place`: itself, or its nearest delegate with a
     ballot."""
+    electors = electors[place].at_departure or electors
     for _ in range(HOPS_MAX + 1):
         elector = electors[place]
         if elector.marks is not None:
@@ -102,11 +108,18 @@ def tally_of(electors: list[Elector], rules: Rules) -> Tally:
 
 def count(electors: list[Elector], rules: Rules) -> Counted:
     """Counts a round."""
-    tally = tally_of(electors, rules)
+    return decide(tally_of(electors, rules), electors, rules)
+
+
+def decide(tally: Tally, electors: list[Elector], rules: Rules) -> Counted:
     if rules.method == "k_of_n":
         enough = tally.sides["for"].heads >= rules.quorum_required
         return Counted(tally, "approved" if enough else "rejected")
     found = METHODS[rules.method](rules, tally.profile) if rules.options else None
+    run_off: list[int] = []
+    if found is not None and rules.majority is not None:
+        others = tally.sides["abstain"].power + rules.silent if rules.majority == "present" else 0
+        found, run_off = by_majority(found, rules, tally.profile, tally.options.power + others)
     details = None if found is None else found.details
     if tally.cast >= 5 and tally.flagged * 100 > tally.cast * 40:
         return Counted(tally, "halted", details)
@@ -114,12 +127,17 @@ def count(electors: list[Elector], rules: Rules) -> Counted:
         return Counted(tally, "no_quorum", details)
     if found is None:
         return Counted(tally, two_sided(tally, electors, rules))
-    outcome, elected = "approved" if found.elected else "rejected", found.elected
     if rules.method == "budget":
-        return Counted(tally, outcome, details)
+        return Counted(tally, "approved" if found.elected else "rejected", details)
     if found.is_undecided(rules):
-        outcome, elected = "no_consensus", [option for option in elected if option not in found.tied]
-    ids = [tuple(rules.options[option] for option in options) for options in (elected, found.tied)]
+        found = found._replace(elected=[option for option in found.elected if option not in found.tied])
+    is_none = list(map(rules.is_none, found.elected))
+    if any(is_none):
+        found = found.first(is_none.index(True))
+    outcome = "approved" if found.elected else "rejected"
+    if found.is_undecided(rules) or (run_off and not found.elected):
+        outcome = "no_consensus"
+    ids = [tuple(rules.options[option] for option in options) for options in (found.elected, found.tied, run_off)]
     return Counted(tally, outcome, details, *ids)
 
 
@@ -139,7 +157,9 @@ def two_sided(tally: Tally, electors: list[Elector], rules: Rules) -> str:
         against += ceil(rules.absent * (sum(elector.power for elector in electors) - counted))
     weighed = rules.method == "confidence_weighted"
     whole = favour + against
-    if rules.policy["abstain_in_threshold"] or weighed:
+    if rules.majority == "present":
+        whole += tally.sides["abstain"].power + rules.silent
+    elif rules.policy["abstain_in_threshold"] or weighed:
         whole += tally.sides["abstain"].power
 
     def reaches(power: int) -> bool:

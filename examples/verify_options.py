@@ -7,6 +7,7 @@ from math import isqrt
 from typing import Any, NamedTuple, Optional
 
 ONE = 10**9
+NONE_OPTION = "none"
 
 
 class Weight(NamedTuple):
@@ -68,6 +69,13 @@ class Rules:
     raised_threshold: Optional[Fraction] = None
     absent: Optional[Fraction] = None
     hold_s: Optional[int] = None
+    majority: Optional[str] = None
+    none_of_these: bool = False
+    # This is the power of those who attend a meeting, and for whom no ballot counts.
+    silent: int = 0
+
+    def is_none(self, option: int) -> bool:
+        return self.none_of_these and self.options[option] == NONE_OPTION
 
 
 # The counted ballots that mark options, with their power.
@@ -86,7 +94,12 @@ class Found(NamedTuple):
         return rules.tie == "undecided" and bool(self.tied)
 
     def has_one_winner(self, rules: Rules) -> bool:
-        return rules.seats == 1 and not self.is_undecided(rules)
+        return rules.seats == 1 and not self.is_undecided(rules) and not any(map(rules.is_none, self.elected))
+
+    def first(self, seats: int) -> "Found":
+        """Leaves all later seats empty. A tie that was only about these is dropped."""
+        elected = self.elected[:seats]
+        return Found(self.details, elected, self.tied if set(elected) & set(self.tied) else [])
 
 
 def sqrt_of(credits: int) -> int:
@@ -105,21 +118,42 @@ def fill_seats(count: dict[str, Any], groups: list[list[int]], seats: int) -> Fo
     return Found(count, elected, next(split, []))
 
 
-def totals(rules: Rules, weights: list[Weight]) -> Found:
+def by_power(weights: list[Weight]) -> list[list[int]]:
     powers = sorted({weight.power for weight in weights if weight.power}, reverse=True)
-    groups = [[place for place, weight in enumerate(weights) if weight.power == power] for power in powers]
+    return [[place for place, weight in enumerate(weights) if weight.power == power] for power in powers]
+
+
+def totals(rules: Rules, weights: list[Weight]) -> Found:
+    groups = by_power(weights)
     found = fill_seats({"options": [weight.told() for weight in weights]}, groups, rules.seats)
     if found.has_one_winner(rules):
         found.details["leaders"] = next(iter(groups), [])
     return found
 
 
-def approval(rules: Rules, profile: Profile) -> Found:
+def approvals(rules: Rules, profile: Profile) -> list[Weight]:
     weights = [Weight() for _ in rules.options]
     for marks, power in profile:
         for option in marks.named():
             weights[option] = weights[option].plus(Weight(1, power))
-    return totals(rules, weights)
+    return weights
+
+
+def approval(rules: Rules, profile: Profile) -> Found:
+    return totals(rules, approvals(rules, profile))
+
+
+def by_majority(found: Found, rules: Rules, profile: Profile, whole: int) -> tuple[Found, list[int]]:
+    """Elects only options with more than half of `whole`. Also returns the options for a run-off."""
+    weights = approvals(rules, profile)
+    for filled, option in enumerate(found.elected):
+        if weights[option].power * 2 <= whole:
+            found.details.pop("leaders", None)
+            _, best, tied = fill_seats({}, by_power(weights), filled + 2 * (rules.seats - filled))
+            return found.first(filled), best[filled:] + [other for other in tied if other not in best]
+        if rules.is_none(option):
+            break
+    return found, []
 
 
 def quadratic(rules: Rules, profile: Profile) -> Found:

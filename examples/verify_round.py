@@ -1,6 +1,7 @@
 """Checks a round of a bundle, with its terms, ballots and evidence, as docs/certificates.md and
 docs/counting.md describe it. It shares no code with Aegis."""
 
+from dataclasses import replace
 from datetime import datetime
 from fractions import Fraction
 from typing import Any, Iterable, Optional
@@ -10,12 +11,12 @@ import verify_settings
 from verify_certificate import key_of, number, read_json, refuse, require
 from verify_options import Marks, Rules
 from verify_signed import (
-    ONE, Cluster, Written, as_written, digest, holder, integer, ppb, root_of, signed, tagged, u64, unhex,
-    written_field,
+    LEEWAY_S, ONE, Cluster, Written, as_written, digest, holder, integer, ppb, root_of, signed, tagged, u64,
+    unhex, written_field,
 )  # fmt: skip
 
-LEEWAY_S = 60
 GRACE_MS = 2_000
+DEPARTURES_TALLY_VERSION = 9
 FOR_REVIEW = {"always_the_same", "shared_justification", "lockstep"}
 VOTE = {
     "aud": str, "sub": str, "proposal": str, "digest": str, "round": Written, "confidence": str,
@@ -46,7 +47,7 @@ APPROVAL = {
 class Round:
     """A round that is counted again."""
 
-    tally_versions: tuple[int, ...] = (1, 2, 4)
+    tally_versions: tuple[int, ...] = (1, 2, 4, 8, DEPARTURES_TALLY_VERSION)
     ballot_form = VOTE
 
     def __init__(self, bundle: dict[str, Any], cluster: Cluster, statement: dict[str, Any]) -> None:
@@ -61,6 +62,12 @@ class Round:
         require(self.tally_version in self.tally_versions, "its tally version is not known here")
         self.settings = verify_settings.settings_of(self.document) if self.tally_version >= 4 else {}
         require(self.tally_version < 4 or bool(self.settings), "its tally version needs settings")
+        is_later = not verify_settings.LATER.isdisjoint(self.settings)
+        require(is_later == (self.tally_version >= 8), "its settings need another tally version")
+        self.meeting: dict[str, Any] = self.terms.get("meeting", {})
+        require(bool(self.meeting) == ("meeting" in self.settings), "its terms and settings differ on a meeting")
+        last_call = self.meeting.get("last_call")
+        self.ends_ms = self.deadline_ms if last_call is None else number(last_call["ends_ms"])
         self.options = [option["id"] for option in self.terms["options"]]
         self.electors = [self.elector(elector) for elector in bundle["electorate"]]
         self.places = {elector.id: place for place, elector in enumerate(self.electors)}
@@ -125,7 +132,8 @@ class Round:
         threshold = counted_by.raised_threshold or threshold
         require(Fraction(terms["threshold"]) == threshold, "the terms have another threshold")
         require(int(terms["max_rounds"]) <= most, "there are more rounds than the policy allows")
-        self.check_deadline()
+        if not self.meeting:
+            self.check_deadline()
         for elector in self.electors:
             self.check_elector(elector)
 
@@ -308,12 +316,12 @@ class Round:
         voter, before = claims["sub"], self.last.get(claims["sub"])
         self.check_turn(claims, before)
         is_standing = "hold_s" in self.settings
-        deadline_ms = min(self.deadline_ms, closed_at - GRACE_MS) if is_standing else self.deadline_ms
+        deadline_ms = min(self.deadline_ms, closed_at - GRACE_MS) if is_standing else self.ends_ms
         in_time = integer(claims["iat"]) * 1_000 <= deadline_ms
         in_time &= integer(claims.get("exp", str(closed_s))) + LEEWAY_S >= closed_s
         require(in_time, f"the omitted ballot of {voter} was not signed in time")
         if before is None:
-            waited = is_standing or closed_at > self.deadline_ms + GRACE_MS
+            waited = is_standing or closed_at > self.ends_ms + GRACE_MS
             require(waited, f"nobody waited for the omitted ballot of {voter}")
         else:
             is_later = claims["kid"] == before["kid"] and rank(claims) != rank(before)
@@ -384,6 +392,30 @@ class Round:
             may_change = not same_seq or "seq" not in ballot
         return ballot["sub"] == other["sub"] and differs and not may_change
 
+    # Departures
+
+    def take_departures(self) -> None:
+        """Lets no later ballot count for an elector who has departed. The evidence must be weighed before."""
+        departures = self.bundle.get("departures", [])
+        require(bool(departures) == (self.tally_version == DEPARTURES_TALLY_VERSION), "departures do not fit")
+        if not departures:
+            return
+        before = self.unordered_tally()
+        for departure in departures:
+            agent, ballots = departure["elector"], number(departure["after_ballots"])
+            if agent in self.places and agent not in self.last:
+                earlier = {elector.id: replace(elector, marks=None) for elector in self.electors}
+                for claims in self.cast[:ballots]:
+                    voter = earlier[claims["sub"]]
+                    voter.marks, voter.confidence = claims["marks"], claims["sure"]
+                self.elector_of(agent).at_departure = list(earlier.values())
+        require(self.unordered_tally() != before, "the departures do not change the count")
+
+    def unordered_tally(self) -> counting.Tally:
+        tally = counting.tally_of(self.electors, self.rules())
+        tally.profile.sort(key=repr)
+        return tally
+
     # The outcome
 
     def rules(self) -> Rules:
@@ -399,6 +431,7 @@ class Round:
             quorum_required=int(self.terms["quorum_required"]),
             tally_version=self.tally_version,
             policy=self.policy,
+            silent=number(self.meeting.get("silent_power_ppb", "0"), 128),
         )
         verify_settings.apply(self.settings, rules)
         return rules
@@ -413,6 +446,8 @@ class Round:
         rules["policy"] = {"name": policy["name"], "version": str(policy["version"])}
         rules["power_total"] = terms["power_total_ppb"]
         rules |= verify_settings.told(self.settings, self.rules())
+        if self.meeting:
+            rules["in_meeting"] = in_meeting(self.meeting)
         result = result_of(counted.tally) | {"rules": rules}
         if counted.details is not None:
             result["count"] = with_texts(counted.details)
@@ -422,7 +457,21 @@ class Round:
             result["winner"] = counted.elected[0]
         if counted.tied and self.tally_version >= 4:
             result["tied"] = list(counted.tied)
+        if counted.run_off:
+            result["run_off"] = list(counted.run_off)
+        if self.tally_version == DEPARTURES_TALLY_VERSION:
+            pairs = [(one["elector"], int(one["after_ballots"])) for one in self.bundle["departures"]]
+            result["departures"] = tagged("aegis/departures/1", *(part for pair in pairs for part in pair)).hex()
         return result
+
+
+def in_meeting(terms: dict[str, Any]) -> dict[str, Any]:
+    """Returns the terms of a meeting as the full result has them."""
+    call = terms.get("last_call")
+    return {name: terms[name] for name in ("entries", "root", "is_noticed", "present", "represented")} | {
+        "last_call": call and {"at": call["at_ms"], "ends": call["ends_ms"]},
+        "silent": {"heads": terms["silent"], "power": terms["silent_power_ppb"]},
+    }
 
 
 def seq(claims: dict[str, Any]) -> int:

@@ -25,7 +25,7 @@ DECRYPTION = {
 class SecretRound(Round):
     """A round whose ballots are encrypted."""
 
-    tally_versions = (3, 5)
+    tally_versions = (3, 5, 10)
     ballot_form = {claim: form for claim, form in VOTE.items() if claim.removesuffix("?") not in ANSWERS}
     ballot_form |= {"encrypted": str}
 
@@ -123,8 +123,9 @@ class SecretRound(Round):
         marks = [answer for answer, times in zip(self.answers, votes) for _ in range(times)]
         rules = self.rules()
         rules.quorum_required = 0
-        counted = counting.count([counting.Elector("", ONE, 1, None, answer) for answer in marks], rules)
-        counted.tally.cast = voters
+        electors = [counting.Elector("", ONE, 1, None, answer) for answer in marks]
+        tally = counting.tally_of(electors, rules)
+        tally.cast = voters
         if not self.exactly_one:
-            counted.tally.options = Weight(voters, voters * ONE)
-        return counted
+            tally.options = Weight(voters, voters * ONE)
+        return counting.decide(tally, electors, rules)

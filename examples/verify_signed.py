@@ -13,6 +13,8 @@ from verify_certificate import (
 )  # fmt: skip
 
 ONE = 10**9
+LEEWAY_S = 60
+DAY_S = 86_400
 
 
 class Written(str):
@@ -22,6 +24,10 @@ class Written(str):
 KEY = {"public_key": JWK, "attestation": str, "proof": str}
 REGISTRATION = {
     "aud": str, "agent_id": str, "type": str, "weight": Written, "jwk": SIGNED_JWK, "iat?": Written
+}  # fmt: skip
+ORDER = {
+    "aud": str, "sub": str, "command": str, "digest": str, "jti?": str, "seq?": Written,
+    "iat": Written, "exp?": Written,
 }  # fmt: skip
 
 
@@ -126,6 +132,19 @@ def holder(cluster: Cluster, agent: str, key: dict[str, Any]) -> dict[str, Any]:
         same = (claims["type"], claims["weight"]) == (attested["type"], attested["weight"])
         require(same, f"the proof of {agent} has another type or weight")
     return attested
+
+
+def signed_act(cluster: Cluster, agent: str, act: dict[str, Any], at_ms: int) -> dict[str, Any]:
+    """Checks that an agent has signed the `document` of an act in time, and returns the `statement`'s claims."""
+    holder(cluster, agent, act["key"])
+    order: dict[str, Any] = signed(act["statement"], "aegis-command+jws", act["key"]["public_key"], ORDER)
+    said = (order["aud"], order["sub"], order["command"], order["digest"])
+    require(said == (cluster.id, agent, "act", digest(act["document"])), f"{agent} has signed something else")
+    at_s = at_ms // 1_000
+    in_time = at_s - DAY_S + LEEWAY_S <= integer(order["iat"]) <= at_s + LEEWAY_S
+    in_time &= integer(order.get("exp", str(at_s))) >= at_s - LEEWAY_S
+    require(in_time, f"the act of {agent} was signed at another time")
+    return order
 
 
 def included(leaf: bytes, place: int, size: int, proof: list[bytes]) -> bytes:

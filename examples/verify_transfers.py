@@ -59,7 +59,7 @@ def ranked_choice(rules: Rules, profile: Profile) -> Found:
         counts += [count(Forks([], spared=option)) for option in sorted(losers)[:most]]
     wins = Counter(option for _, elected in counts for option in elected)
     found = Found(*counts[0], tied=sorted(option for option in wins if wins[option] < len(counts)))
-    if rules.seats == 1 and found.is_undecided(rules):
+    if rules.seats == 1 and not found.has_one_winner(rules):
         found.details["counts"] = found.details.pop("rounds")
     return found
 

@@ -21,6 +21,7 @@
 //! | `evidence` | the evidence about ballots: objects of `kind`, `agent`, `round`, `ballot` (the number of the ballot in `ballots`, from 1), `excludes`, `figure` and `time_ms`, and for some kinds `other` and `key`; for `equivocation`, these are the contradicting signed ballot and the key that signed it |
 //! | `decryption` | what proves the result of a secret vote, see `docs/secret-format.md`; absent in other votes, and if nothing was decrypted |
 //! | `departures` | the electors who lost the right to vote before they voted, sorted by id: objects of `elector` and `after_ballots` (the number of ballots that the round had then); absent unless they have changed the count |
+//! | `meeting` | the rules and the signed log of the vote's meeting, see `docs/formats/meetings.md`; absent in other votes, and if the vote was cancelled |
 //! | `author` | an object of `statement`, with which the author has signed the document, and `key`; absent unless it was requested, and if the proposal is not signed |
 //! | `ruling` | an object of `document`, `statement` and `key`; only present if the policy's arbiter decided |
 //!
@@ -30,6 +31,7 @@
 //! `terms` has `round`, `round_of_series`, `is_second`, `opened_at_ms`, `deadline_ms`, `method`, `threshold`, `power`,
 //! `max_rounds`, `critical`, `options` (objects of `id` and `cost`), `budget`, `electorate_size`, `power_total_ppb`,
 //! `electorate_root`, `voting_digest`, `quorum_required`, `tally_version`, `policy` and, in a secret vote, `joint_key`.
+//! In a meeting it also has `meeting`.
 //! The policy is a [document](aegis_ledger::Policy) of its own. Only there and in `decryption`, numbers are JSON numbers.
 //!
 //! # Verification, step by step
@@ -61,6 +63,8 @@
 //! The ballots do not prove the outcomes `cancelled` and `expired`; only the certificate does. The rules are those that
 //! the voters signed: the voting digest covers the whole policy.
 
+mod meeting;
+
 use aegis_crypto::json::{self, JsonError, Limits, present};
 use aegis_crypto::secret::JointKey;
 use aegis_crypto::{Digest, Jwk};
@@ -75,6 +79,10 @@ use utoipa::ToSchema;
 
 use crate::path::ApiPath;
 use crate::proposals::BundleDecryption;
+
+pub use meeting::{
+    BundleLastCall, BundleMeeting, BundleMeetingEntry, BundleMeetingTerms, MinutesHead, SaltedText,
+};
 
 pub const AUTHOR_SIGNATURE: ApiPath<AuthorSignatureAnswer> =
     ApiPath::new("/proposals/{id}/author-signature");
@@ -120,6 +128,9 @@ pub struct Bundle {
     /// The electors who lost the right to vote before they voted, sorted by id. Absent unless that has changed the count.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub departures: Vec<BundleDeparture>,
+    /// The log of the vote's meeting. Absent in other votes, and if the vote was cancelled.
+    #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
+    pub meeting: Option<BundleMeeting>,
     /// The author's signature. Absent unless it was requested, and if the proposal is not signed.
     #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
     pub author: Option<BundleAuthor>,
@@ -342,6 +353,9 @@ pub struct BundleTerms {
     #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
     #[schema(value_type = Option<String>)]
     pub joint_key: Option<JointKey>,
+    /// The attendance and the last call. Absent unless the vote took place in a meeting.
+    #[serde(default, with = "present", skip_serializing_if = "Option::is_none")]
+    pub meeting: Option<BundleMeetingTerms>,
 }
 
 impl BundleTerms {
@@ -374,6 +388,7 @@ impl BundleTerms {
             tally_version: changed_version.unwrap_or(frozen.tally_version),
             policy: frozen.policy,
             joint_key: frozen.joint_key,
+            meeting: frozen.meeting.map(Into::into),
         }
     }
 
@@ -406,6 +421,7 @@ impl BundleTerms {
             quorum_required: self.quorum_required,
             tally_version,
             joint_key: self.joint_key,
+            meeting: self.meeting.map(Into::into),
             counting: document.counting_in(tally_version),
         }
     }

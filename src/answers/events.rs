@@ -123,6 +123,11 @@ events! {
         agent_id: AgentId,
         by: AgentId,
     }
+    /// A manager has given notice of a meeting.
+    MeetingCalled = "meeting_called" {
+        meeting_id: Digest,
+        by: AgentId,
+    }
     /// Texts will be erased at `due_at`.
     ErasureOrdered = "erasure_ordered" {
         erasure_id: Text<ErasureNo>,

@@ -23,6 +23,7 @@ pub mod export;
 pub mod governance;
 pub mod invitations;
 pub mod looks;
+pub mod meetings;
 pub mod node;
 mod numbers;
 pub mod outcomes;

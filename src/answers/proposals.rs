@@ -19,7 +19,7 @@ use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-pub use self::draft::{DraftSettings, ProposalDraft};
+pub use self::draft::{DraftSettings, NONE_LABEL, ProposalDraft};
 pub use self::review::PlannedReview;
 pub use self::secret::{BundleDecryption, KeyCertificateBody, SecretRound, SecretRoundStage};
 pub use self::series::{SeriesPlan, SeriesPosition};
@@ -362,6 +362,13 @@ pub struct ProposalState {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schema(value_type = Vec<String>)]
     pub tied: Vec<OptionId>,
+    /// The options for a run-off, the strongest first. Absent unless a seat stays empty for lack of a majority.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schema(value_type = Vec<String>)]
+    pub run_off: Vec<OptionId>,
+    /// The attendance and the last call. Absent until a meeting has opened the vote.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub in_meeting: Option<MeetingVote>,
     /// The settings that change how the ballots are counted. Absent if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub counting: Option<Counting>,
@@ -388,6 +395,12 @@ impl ProposalState {
     #[must_use]
     pub fn choose(&self) -> Option<u32> {
         self.counting.as_ref()?.choose
+    }
+
+    /// Returns the id of the meeting that votes on the proposal.
+    #[must_use]
+    pub fn meeting(&self) -> Option<Digest> {
+        self.counting.as_ref()?.meeting
     }
 }
 
@@ -424,6 +437,8 @@ impl From<&ProposalView> for ProposalState {
             winner: view.winner().cloned(),
             elected: view.winners.elected.clone(),
             tied: view.winners.tied.clone(),
+            run_off: view.run_off.clone(),
+            in_meeting: record.meeting().map(|(_, terms)| terms.into()),
             counting: Counting::of(&view.counting),
             passing_since: record.passing_since.map(Time),
             certified: record.is_certified(),
@@ -557,6 +572,31 @@ impl From<aegis_crypto::secret::ChoiceRule> for ChoiceRule {
             aegis_crypto::secret::ChoiceRule::ExactlyOne => Self::ExactlyOne,
             aegis_crypto::secret::ChoiceRule::Any => Self::Any,
             aegis_crypto::secret::ChoiceRule::AtMost(_) => Self::AtMost,
+        }
+    }
+}
+
+/// The terms of a vote that a meeting has opened.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize, ToSchema)]
+pub struct MeetingVote {
+    /// Whether the notice has named the proposal, or one from which it derives.
+    pub is_noticed: bool,
+    /// The number of electors who were present at the opening.
+    pub present: u64,
+    /// The number of other electors whose proxies they held.
+    pub represented: u64,
+    /// The end of the last call, or null if that has not begun. Voting ends then, and not at `voting_deadline`.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub last_call_ends: Option<Time>,
+}
+
+impl From<aegis_ledger::MeetingTerms> for MeetingVote {
+    fn from(terms: aegis_ledger::MeetingTerms) -> Self {
+        Self {
+            is_noticed: terms.is_noticed,
+            present: terms.present,
+            represented: terms.represented,
+            last_call_ends: terms.last_call.map(|call| Time(call.ends)),
         }
     }
 }

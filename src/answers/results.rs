@@ -236,6 +236,18 @@ pub struct Counting {
     /// The time for which a standing vote must be passing, in seconds. Absent in other votes.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub hold_s: Option<u64>,
+    /// The id of the meeting that votes on the proposal. Absent in other votes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub meeting: Option<aegis_crypto::Digest>,
+    /// `absolute` if a winner needs more than half of the ballots for options, and `present` if the majority is one of all
+    /// who are present. Absent otherwise.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub majority: Option<Extensible<aegis_ledger::Majority>>,
+    /// Whether seats stay empty once the option `none` wins one. Absent if not.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub none_of_these: bool,
 }
 
 impl Counting {
@@ -250,6 +262,9 @@ impl Counting {
             threshold: settings.threshold.map(|share| share.to_string()),
             absent: settings.absent.map(|share| share.to_string()),
             hold_s: settings.hold_s,
+            meeting: settings.later.meeting,
+            majority: settings.later.majority.map(Into::into),
+            none_of_these: settings.later.none_of_these,
         })
     }
 }

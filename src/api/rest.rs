@@ -148,6 +148,7 @@ impl Edge {
             .route("/{page}/{part}", answer.clone())
             .route("/members/{id}/{step}", answer.clone())
             .route("/drafts/{id}/{part}", answer.clone())
+            .route("/meetings/{id}/{part}", answer.clone())
             .route("/read/{*path}", answer)
             .merge(session.layer(receive))
     }

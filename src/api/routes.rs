@@ -22,6 +22,8 @@ pub(crate) mod governance;
 pub(crate) mod invitations;
 mod long_poll;
 mod looks;
+pub(crate) mod meetings;
+pub(crate) mod minutes;
 pub(crate) mod node;
 mod outcomes;
 mod parameters;
@@ -162,6 +164,14 @@ pub(crate) fn table() -> Vec<Route> {
             handler!(approval_rules::overrides),
         ),
         get(answers::tiers::LIST, handler!(tiers::list)),
+        get(answers::meetings::LIST, handler!(meetings::list)),
+        get(answers::meetings::READ, handler!(meetings::read)),
+        get(
+            answers::meetings::ATTENDANCE,
+            handler!(meetings::attendance),
+        ),
+        get(answers::meetings::MINUTES, handler!(minutes::read)),
+        get(answers::meetings::BUNDLE, handler!(minutes::file)),
         get(answers::signers::LIST, handler!(signers::list)),
         get(answers::signers::READ, handler!(signers::read)),
         get(answers::signers::JWKS, handler!(signers::jwks)),

@@ -67,6 +67,7 @@ pub enum ActReceipt {
     /// The act has changed the status of a proposal.
     Stepped(ProposalStepped),
     ErasureOrdered(ErasureOrdered),
+    MeetingPlanned(aegis_answers::meetings::MeetingPlanned),
     /// Most acts are answered without a body.
     Done,
 }

@@ -35,6 +35,7 @@ pub mod follow;
 mod governance;
 pub mod home;
 mod invitations;
+mod meetings;
 mod node;
 mod nodes;
 mod numbering;

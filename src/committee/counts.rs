@@ -81,7 +81,7 @@ impl Counts {
         })?;
         if let Ok(recount) = &mut count.recount
             && let Err(error) =
-                query::continue_recount(archive, &self.genesis, recount, &mut self.keys)?
+                query::complete_recount(archive, &self.genesis, recount, &mut self.keys)?
         {
             count.recount = Err(error);
         }

@@ -1,4 +1,4 @@
-//! Sends the ballots that this node receives to all validators, including its own.
+//! Sends the ballots that this node receives, and the statements for meetings, to all validators, including its own.
 //!
 //! If the leader has answered an entry in the meantime, the validators probably have its ballots. They get only the
 //! hashes then, and [fetch](crate::fetch) what they lack.
@@ -8,6 +8,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_crypto::Digest;
+use aegis_ledger::Command;
+use aegis_ledger::query::MeetingStatement;
 use aegis_peers::{NodeId, Peers};
 use bytes::Bytes;
 use tokio::runtime::Handle;
@@ -46,6 +48,8 @@ impl ForwardedEntry {
 #[derive(Debug, Default)]
 struct WaitingEntries {
     entries: Vec<Arc<ForwardedEntry>>,
+    /// The notices with statements for meetings.
+    statements: Vec<Bytes>,
     bytes: usize,
 }
 
@@ -98,13 +102,7 @@ impl BallotForwarder {
     /// Forwards an encoded entry whose ballots have these leaf hashes. This method never waits: if there is no room, the
     /// entry is not sent to the validators, and a metric counts it. The ledger still receives the entry.
     pub fn forward(&self, encoded: Bytes, leaves: Vec<Digest>) -> Option<Arc<ForwardedEntry>> {
-        let mut waiting = self.queue.lock();
-        if waiting.bytes + encoded.len() > WAITING_BYTES_MAX {
-            drop(waiting);
-            self.observer.dropped(Dropped::Unsent, 1);
-            return None;
-        }
-        waiting.bytes += encoded.len();
+        let mut waiting = self.reserve(encoded.len())?;
         let entry = Arc::new(ForwardedEntry {
             encoded,
             leaves,
@@ -114,6 +112,29 @@ impl BallotForwarder {
         drop(waiting);
         self.queue.filled.notify_one();
         Some(entry)
+    }
+
+    /// Like [`Self::forward`], for a statement for a meeting. Ignores other commands.
+    pub fn forward_statement(&self, command: &Command) {
+        if MeetingStatement::of(command).is_none() {
+            return;
+        }
+        let notice = CommitteeNotice::Contribution(Box::new(command.clone())).encode();
+        if let Some(mut waiting) = self.reserve(notice.len()) {
+            waiting.statements.push(notice);
+            self.queue.filled.notify_one();
+        }
+    }
+
+    fn reserve(&self, bytes: usize) -> Option<MutexGuard<'_, WaitingEntries>> {
+        let mut waiting = self.queue.lock();
+        if waiting.bytes + bytes > WAITING_BYTES_MAX {
+            drop(waiting);
+            self.observer.dropped(Dropped::Unsent, 1);
+            return None;
+        }
+        waiting.bytes += bytes;
+        Some(waiting)
     }
 }
 
@@ -141,8 +162,14 @@ async fn forward_ballots(
             config.kept.expire(Instant::now());
         }
         sleep(SEND_INTERVAL).await;
-        let arrived = std::mem::take(&mut *queue.lock()).entries;
-        for notice in next_notices(&mut unanswered, arrived, &config.kept, Instant::now()) {
+        let arrived = std::mem::take(&mut *queue.lock());
+        let ballots = next_notices(
+            &mut unanswered,
+            arrived.entries,
+            &config.kept,
+            Instant::now(),
+        );
+        for notice in ballots.into_iter().chain(arrived.statements) {
             outbox.send(None, &notice);
             for inbox in &config.inboxes {
                 if !inbox.push_notice(config.node, notice.clone()) {

@@ -23,7 +23,8 @@ pub(crate) enum CommitteeNotice<'a> {
     Complaint(Box<Complaint>),
     /// A checkpoint of the audit log, as a note that a seat has signed.
     Head(&'a str),
-    /// A seat's contribution to a joint key or to a decryption, which the ledger lacks.
+    /// A seat's contribution to a joint key or to a decryption, which the ledger lacks. From level 7 on, it can also be a
+    /// member's statement for a meeting, which the node has just received.
     Contribution(Box<Command>),
     /// Entries with ballots that the leader has answered. Known from level 6 on.
     Announced(Vec<AnnouncedEntry>),

@@ -52,7 +52,7 @@ pub trait Recorder: Send + Sync {
     /// counts.
     fn cast(&self, ballots: Vec<Ballot>) -> BoxFuture<'static, Result<(), RecordError>>;
 
-    /// Submits what the seat contributes to a joint key or to a decryption. `Ok` means that this node's ledger has
-    /// applied the command.
+    /// Submits what the seat contributes to a joint key or to a decryption, or a member's statement for a meeting.
+    /// `Ok` means that this node's ledger has applied the command.
     fn contribute(&self, contribution: Command) -> BoxFuture<'static, Result<(), RecordError>>;
 }

@@ -167,6 +167,9 @@ fn decision(statement: &Statement, texts: &DecisionTexts) -> String {
             outcome.as_str()
         ),
         Outcome::NoConsensus if texts.is_tied() => "no consensus: options are tied".to_owned(),
+        Outcome::NoConsensus if texts.lacks_majority() => {
+            "no consensus: no option has the majority that it needs".to_owned()
+        }
         outcome => outcome_text(outcome),
     };
     let next = statement.next_round;

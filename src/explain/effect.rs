@@ -142,6 +142,9 @@ fn heading(change: LedgerChange, document: &Document, content: &Fields) -> Optio
     let heading = match change {
         LedgerChange::Committee => "the committee that certifies all decisions changes",
         LedgerChange::Deciders => "other agents decide on everything that affects all spaces",
+        LedgerChange::MeetingRules => {
+            "meetings of this space decide under these rules, with their own quorum"
+        }
         LedgerChange::Parameters if content.contains_key(SIGNING_KEY_PARAMETER) => {
             "every signer gets a new key"
         }

@@ -40,6 +40,19 @@ impl ElectionOutcome {
         Self { vacancy, ..self }
     }
 
+    /// Explains empty seats with the settings of the election.
+    pub(crate) fn with_reason(self, lacks_majority: bool, has_none: bool) -> Self {
+        match (lacks_majority, has_none) {
+            (true, _) => {
+                self.with_vacancy("no other option has the majority that it needs".to_owned())
+            }
+            (false, true) => {
+                self.with_vacancy("no other option is ahead of the one for none of them".to_owned())
+            }
+            (false, false) => self,
+        }
+    }
+
     /// Returns `None` until voting has ended and its answers are shown, and if no option is elected or tied.
     #[must_use]
     pub fn of(proposal: &Proposal) -> Option<Self> {
@@ -57,9 +70,14 @@ impl ElectionOutcome {
             },
             tied: state.tied.clone(),
         };
-        Self::new(state.seats(), &winners, |id| {
+        let has_none = state
+            .counting
+            .as_ref()
+            .is_some_and(|counting| counting.none_of_these);
+        let outcome = Self::new(state.seats(), &winners, |id| {
             written(&labels.name(id.as_str()))
-        })
+        })?;
+        Some(outcome.with_reason(!state.run_off.is_empty(), has_none))
     }
 
     /// Whether a tie has left seats empty.

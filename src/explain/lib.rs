@@ -15,6 +15,7 @@ mod diagnosis;
 mod effect;
 mod election;
 mod labels;
+pub mod meeting;
 mod option_count;
 pub mod results;
 pub mod review;

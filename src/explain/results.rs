@@ -170,8 +170,13 @@ pub fn quorum(results: &ProposalResults) -> String {
         count.quorum_required,
         count.breakdown.abstain,
     );
+    let is_in_meeting = results
+        .counting
+        .as_ref()
+        .is_some_and(|it| it.meeting.is_some());
     let delegated = match count.delegated {
         0 => String::new(),
+        proxies if is_in_meeting => format!(" ({proxies} by proxy)"),
         delegated => format!(" ({delegated} through a delegate)"),
     };
     let made = match (voted >= needed, count.status == Status::NoQuorum) {
@@ -179,6 +184,7 @@ pub fn quorum(results: &ProposalResults) -> String {
         (true, true) => {
             format!("The quorum of {needed} is not reached, because abstentions do not count")
         }
+        (true, false) if is_in_meeting => "The meeting had its quorum".to_owned(),
         (true, false) if voted.saturating_sub(abstained) < needed => {
             format!("The quorum of {needed} is reached only with the {abstained} abstentions")
         }

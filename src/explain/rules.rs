@@ -1,7 +1,7 @@
 //! Explains how a vote is decided.
 
 use aegis_answers::results::Counting;
-use aegis_ledger::{Method, Ratio, Terms};
+use aegis_ledger::{Majority, Method, Ratio, Terms};
 
 use crate::results::{exact_percent, share_name};
 use crate::standing;
@@ -36,6 +36,11 @@ pub fn rules(terms: &Terms, counting: Option<&Counting>, quorum: u64) -> Vec<Str
         );
     }
     sentences.extend(standing::rules(counting));
+    sentences.extend(
+        counting
+            .into_iter()
+            .flat_map(|it| majority_rules(it, !terms.options.is_empty())),
+    );
     if quorum > 1 && method != Method::Unanimous {
         sentences.push(format!("At least {quorum} people must vote."));
     }
@@ -120,6 +125,57 @@ pub fn share_text(threshold: Ratio) -> String {
         (Some(name), _) => format!("at least {name}"),
         (None, fraction) if fraction.contains('/') => format!("at least {fraction}"),
         (None, _) => format!("at least {}", exact_percent(threshold.ppb())),
+    }
+}
+
+/// Says what the settings `majority` and `none_of_these` mean, in a sentence for each one that a vote has.
+fn majority_rules(counting: &Counting, has_options: bool) -> impl Iterator<Item = String> + use<> {
+    let majority = counting
+        .majority
+        .as_ref()
+        .and_then(|majority| majority.known())
+        .map(|majority| match (majority, has_options) {
+            (Majority::Absolute, _) => {
+                "To win, an option needs more than half of the ballots that do not abstain."
+            }
+            (Majority::Present, true) => {
+                "To win, an option needs more than half of all who are present or represented."
+            }
+            (Majority::Present, false) => {
+                "Whoever is present and abstains or does not vote counts against it."
+            }
+        });
+    let none = counting
+        .none_of_these
+        .then_some("If the option for none of them wins, the seat stays empty.");
+    majority.into_iter().chain(none).map(str::to_owned)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rules_without_a_quorum_or_a_notice_say_so() {
+        let mut rules = MeetingRules {
+            notice_days: 0,
+            quorum_share: Ratio::per_mille(0),
+            quorum_members: 0,
+            proxies: 0,
+            weighted: false,
+            only_noticed: false,
+            last_call_s: 30,
+        };
+        let lax = meeting_rules(&rules);
+        assert!(
+            lax[0].contains("without a period of notice")
+                && lax[1].starts_with("There is no quorum")
+        );
+        (rules.quorum_share, rules.quorum_members) = ("1/7".parse().unwrap(), 5);
+        assert_eq!(
+            meeting_rules(&rules)[1],
+            "A vote opens only if at least 1/7 of the members, and at least 5 members are present or represented."
+        );
     }
 }
 

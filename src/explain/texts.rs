@@ -12,7 +12,7 @@ use aegis_answers::proposals::SECRET_VOTE;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use aegis_ledger::{
     Approval, Document, FullResult, Method, NamedRule, Outcome, Ppb, Ratio,
-    SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
+    SECRET_MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
 };
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -67,6 +67,15 @@ struct ResultTexts {
     options: VoterCount,
     /// `None` if voting never opened.
     rules: Option<Rules>,
+    #[serde(default)]
+    run_off: Vec<String>,
+}
+
+#[derive(Clone, Debug, Deserialize)]
+struct MeetingFigures {
+    is_noticed: bool,
+    present: Number,
+    represented: Number,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -89,6 +98,10 @@ struct Rules {
     complete: bool,
     absent: Option<String>,
     hold_s: Option<Number>,
+    majority: Option<String>,
+    #[serde(default)]
+    none_of_these: bool,
+    in_meeting: Option<MeetingFigures>,
     tally_version: Number,
     threshold: String,
 }
@@ -216,6 +229,11 @@ impl DecisionTexts {
         &self.document.title
     }
 
+    /// Returns true if a seat stays empty because no option has the majority that it needs.
+    pub(crate) const fn lacks_majority(&self) -> bool {
+        !self.result.run_off.is_empty()
+    }
+
     /// The result, and the rules by which it was counted, as names and values.
     pub(crate) fn rows(&self, outcome: Outcome) -> Vec<(&'static str, String)> {
         let Some(rules) = &self.result.rules else {
@@ -243,7 +261,10 @@ impl DecisionTexts {
         let ids = rules.options.iter().map(|option| &option.id);
         let names = self.labels.names(ids);
         let chosen = match (&self.election, outcome) {
-            (Some(election), Outcome::Approved | Outcome::NoConsensus) => election.rows(),
+            (Some(election), Outcome::Approved | Outcome::NoConsensus) => election
+                .clone()
+                .with_reason(self.lacks_majority(), rules.none_of_these)
+                .rows(),
             (None, Outcome::Approved) => Vec::from_iter(self.result.chosen(&names)),
             _ => Vec::new(),
         };
@@ -279,9 +300,39 @@ impl DecisionTexts {
             .then(|| ("ballots", SECRET_VOTE.to_owned()));
         let electors = format!("{}, chosen by the author", rules.electorate_size);
         let electors = self.has_chosen_electors().then_some(("electors", electors));
+        let run_off = self.lacks_majority().then(|| {
+            (
+                "run-off",
+                self.labels.names(&self.result.run_off).join(", "),
+            )
+        });
+        let majority = rules.majority.as_deref().map(|majority| match majority {
+            "present" => (
+                "majority",
+                "of all who were present or represented".to_owned(),
+            ),
+            other => ("majority", other.to_owned()),
+        });
+        let meeting = rules.in_meeting.as_ref().map(|it| {
+            let notice = if it.is_noticed {
+                ""
+            } else {
+                "; not in the notice"
+            };
+            (
+                "meeting",
+                format!(
+                    "{} present, {} represented{notice}",
+                    it.present, it.represented
+                ),
+            )
+        });
         chosen
             .into_iter()
+            .chain(run_off)
             .chain(rest)
+            .chain(majority)
+            .chain(meeting)
             .chain(absent)
             .chain(hold)
             .chain(electors)
@@ -292,7 +343,11 @@ impl DecisionTexts {
 
 impl Rules {
     fn is_secret(&self) -> bool {
-        let versions = [SECRET_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION];
+        let versions = [
+            SECRET_TALLY_VERSION,
+            SECRET_SETTINGS_TALLY_VERSION,
+            SECRET_MEETING_TALLY_VERSION,
+        ];
         versions
             .map(|version| Number(version.into()))
             .contains(&self.tally_version)

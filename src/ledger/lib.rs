@@ -40,6 +40,7 @@ mod entry;
 mod federation;
 mod indexing;
 mod look;
+pub mod meetings;
 mod memory;
 mod people;
 mod reading;
@@ -80,7 +81,9 @@ pub use documents::ballot::{Ballot, CheckedBallot, JTI_BYTES_MAX};
 pub use documents::document::{Deadline, Document, Electorate, ElectorateFilter};
 pub use documents::effects::{LedgerChange, UndoRecord};
 pub use documents::repeats::{Interval, REPEATS_MAX, Repeats};
-pub use documents::settings::{AnswerVisibility, NamedRule, NamedSigner, ProposalSettings};
+pub use documents::settings::{
+    AnswerVisibility, ItemLinks, NamedRule, NamedSigner, ProposalSettings,
+};
 pub use documents::signed_ballot::{BallotHint, PreparedBallot, SignedBallot};
 pub use documents::zone::{OFFSET_CHANGES_MAX, OffsetChange, ZoneOffsets};
 pub use entry::acts;
@@ -139,9 +142,11 @@ pub use refusals::ballot_cause::RefusalCause;
 pub use refusals::deletion::DeletionFault;
 pub use refusals::federation::FederationFault;
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
+pub use refusals::meeting::MeetingFault;
 pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};
 pub use refusals::zone::ZoneFault;
 pub use rules::ethics::{EthicalRule, Principle};
+pub use rules::meeting::{MEETING_RULES_FIELD, MeetingRules};
 pub use rules::policy::{
     NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S,
     initial_policies_digest,
@@ -190,7 +195,8 @@ pub use tables::record::{
     SigningSessions, SlotRecord, ThresholdSignature,
 };
 pub use tables::record::{
-    BallotRetentionRecord, BallotRule, DeletedBallots, RecordedExport, SpaceDeletion,
+    BallotRetentionRecord, BallotRule, DeletedBallots, LastCall, MeetingTerms, RecordedExport,
+    SpaceDeletion,
 };
 pub use tables::statement::{
     Difference, NextCommittee, Statement, StatementError, VotingTerms, evidence_digest,
@@ -203,7 +209,7 @@ pub use types::choice::{Alternative, Choice, Marks, Ranking};
 pub use types::codec;
 pub use types::colour::{Colour, ColourError};
 pub use types::condition::{Condition, Field, Scalar};
-pub use types::counting::CountingSettings;
+pub use types::counting::{CountingSettings, LaterCounting, Majority, NONE_OPTION};
 pub use types::event::{Event, EventKind, EventPosition};
 pub use types::ids::{
     AgentId, AgentNo, ErasureNo, IdError, LedgerTime, LogIndex, Name, OptionId, Ordinal,
@@ -216,8 +222,9 @@ pub use types::kinds::{
     PowerSource, ProposalType, Role, RoleError, ScopeError, Standing, TakesOptions, Tie,
 };
 pub use types::level::{
-    ELECTORATE_MAX, Level, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
-    SETTINGS_TALLY_VERSION, opening_tally_version, tally_version_with_departures,
+    ELECTORATE_MAX, Level, MEETING_TALLY_VERSION, SECRET_MEETING_TALLY_VERSION,
+    SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION, SETTINGS_TALLY_VERSION,
+    opening_tally_version, tally_version_with_departures,
 };
 pub use types::lifecycle::{Cause, Status, TRANSITIONS, Transition, to_markdown as life_cycle};
 pub use types::number::{NumberError, Ppb, Ratio};

@@ -149,7 +149,11 @@ impl Recorder for LeaderRecorder {
     }
 
     fn contribute(&self, contribution: Command) -> BoxFuture<'static, Result<(), RecordError>> {
-        let submission = self.submit(Principal::System, contribution);
+        let member = aegis_ledger::query::MeetingStatement::of(&contribution).map(|it| it.member);
+        let submission = self.submit(
+            member.map_or(Principal::System, Principal::Agent),
+            contribution,
+        );
         let raft = Arc::clone(&self.raft);
         async move {
             submission.await?;

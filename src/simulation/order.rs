@@ -33,6 +33,8 @@ pub enum NodeOrder {
 pub struct Declined {
     pub ballots_of: BTreeSet<String>,
     pub key_messages_of: Option<u8>,
+    /// Declines arrivals, departures, proxies and last calls.
+    pub meeting_statements: bool,
 }
 
 impl Declined {
@@ -41,7 +43,7 @@ impl Declined {
     pub fn ballots(voter: u64) -> Self {
         Self {
             ballots_of: [format!("a{voter}")].into(),
-            key_messages_of: None,
+            ..Self::default()
         }
     }
 }

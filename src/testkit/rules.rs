@@ -146,7 +146,7 @@ impl World {
             .unwrap()
             .unwrap();
         let mut keys = query::KnownKeys::default();
-        query::continue_recount(&self.tables, &self.genesis, &mut recount, &mut keys)
+        query::complete_recount(&self.tables, &self.genesis, &mut recount, &mut keys)
             .unwrap()
             .unwrap();
         let evidence = query::round_evidence(&self.tables, no).unwrap();

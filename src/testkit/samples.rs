@@ -92,7 +92,7 @@ fn prepare(scene: &mut Scene, kind: &str) {
         "resume_erasure" => (administrator, sample(scene, "suspend_erasure")),
         "allow_any_approvers" => (owner, sample(scene, "require_approval_rules")),
         "set_tiers" => (owner, sample(scene, "end_tiers")),
-        _ => return,
+        _ => return scene.hold_meeting_until(kind),
     };
     assert_eq!(scene.ask(scene.place, by, earlier), DONE, "{kind}");
 }
@@ -389,6 +389,8 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
         }),
         "appoint_operator" => act(acts::AppointOperator { agent }),
         "dismiss_operator" => act(acts::DismissOperator { agent }),
-        other => panic!("no sample for {other}"),
+        other => scene
+            .meeting_sample(other)
+            .unwrap_or_else(|| panic!("no sample for {other}")),
     }
 }

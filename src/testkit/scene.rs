@@ -115,6 +115,8 @@ pub struct Scene {
     pub place: SpaceNo,
     ids: BTreeMap<SpaceNo, SpaceId>,
     pub proposal: ProposalNo,
+    /// The meeting of [`Self::hold_meeting_until`].
+    pub(crate) meeting: Digest,
     /// Whether every voter gives the opposite answer.
     pub is_reversed: bool,
 }
@@ -126,6 +128,7 @@ impl Scene {
             place,
             ids: BTreeMap::new(),
             proposal: ProposalNo(1),
+            meeting: Digest::ZERO,
             is_reversed: false,
         };
         for place in SpaceNo::ALL {
@@ -257,6 +260,10 @@ impl Scene {
 
     fn admin(&mut self, act: impl Into<Act>) {
         self.world.admin(Command::Act(act.into())).unwrap();
+    }
+
+    pub(crate) fn space_id(&self) -> Option<&SpaceId> {
+        self.ids.get(&self.place)
     }
 
     pub fn id(&self, place: SpaceNo, n: u32) -> AgentId {

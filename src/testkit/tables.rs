@@ -108,6 +108,11 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
     }
     match table {
         Table::Core => of::<CoreRecord>(key, value),
+        Table::MeetingRules => of::<meetings::AdoptedRules>(key, value),
+        Table::Meetings => of::<meetings::MeetingRecord>(key, value),
+        Table::MeetingLog => of::<meetings::MeetingEntry>(key, value),
+        Table::Attendance => of::<meetings::Attendee>(key, value),
+        Table::MinutesTexts => of::<meetings::MinutesText>(key, value),
         Table::Agents => of::<AgentRecord>(key, value),
         Table::Proposals => of::<ProposalRecord>(key, value),
         Table::Electorates => of::<ElectorateRecord>(key, value),
@@ -193,6 +198,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
             value: Some(value.to_vec()),
         },
         Table::Open
+        | Table::MeetingKeys
         | Table::VotesByVoter
         | Table::SpaceIndex
         | Table::RequestExpiry

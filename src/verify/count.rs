@@ -16,6 +16,7 @@ use crate::decryption;
 use crate::epochs::{Decision, Epochs};
 use crate::fault::{CheckFault, same};
 use crate::findings::{Findings, check_ruling};
+use crate::meeting;
 use crate::new_keys::NewKeys;
 use crate::presented::PreparedBallot;
 
@@ -62,6 +63,13 @@ impl Recounting<'_> {
             )
         })?;
         self.report_unproven_terms(checks, terms, &recount)?;
+        meeting::check(
+            checks,
+            (self.head, statement.outcome),
+            self.genesis,
+            self.document,
+            &mut recount,
+        )?;
         let mut findings = Findings::new(self.genesis, terms, &self.head.evidence);
         let cast = self.ballots(bundle, terms, &mut recount, &mut findings);
         let cast = checks.check("ballots", cast, |_| {
@@ -188,6 +196,7 @@ impl Recounting<'_> {
             ("evidence", !head.evidence.is_empty()),
             ("omitted ballots", !head.omitted.is_empty()),
             ("departures", !head.departures.is_empty()),
+            ("a meeting's log", head.meeting.is_some()),
             ("a ruling", head.ruling.is_some()),
             ("a decryption", head.decryption.is_some()),
         ];
@@ -527,6 +536,7 @@ fn check_timing(
     let timing = timing.map_err(|fault| checks.fails("closing", fault))?;
     checks.holds(match timing {
         Timing::Deadline => "closing: the deadline had passed",
+        Timing::LastCall => "closing: the last call had ended",
         Timing::AllVoted => "closing: every elector had voted",
         Timing::Settled => "closing: no further ballot could change the outcome",
         Timing::Tally => "closing: the policy allows closing at any time",

@@ -102,6 +102,8 @@ pub enum CheckFault {
     Recount(#[from] RecountError),
     #[error(transparent)]
     Rule(#[from] RuleFault),
+    #[error(transparent)]
+    Minutes(#[from] crate::minutes_fault::MinutesFault),
 }
 
 /// Fails if a value differs from the certified one.

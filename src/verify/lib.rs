@@ -8,6 +8,7 @@
 //! | --- | --- |
 //! | a certificate or a decision file | [`CertificateFile`], with the committees in [`Epochs`] |
 //! | a bundle | [`BundleFile`], which becomes a [`ProvenBundle`] |
+//! | the minutes of a meeting | [`ProvenMinutes`] |
 //! | a checkpoint | [`verify_checkpoint`] |
 //! | a decision, without trusting Ed25519 | [`ProvenBundle::check_anchor`] |
 //! | the decisions of bodies behind their ballots | [`check_bodies`] |
@@ -44,6 +45,9 @@ mod fork_file;
 mod in_order;
 mod issued;
 mod last_ballot;
+mod meeting;
+mod minutes;
+mod minutes_fault;
 mod new_keys;
 mod presented;
 mod recount;
@@ -75,6 +79,8 @@ pub use fork_file::verify_fork;
 pub use in_order::ReceiverStopped;
 pub use issued::Pin;
 pub use last_ballot::last_ballots;
+pub use minutes::ProvenMinutes;
+pub use minutes_fault::MinutesFault;
 pub use recount::{BundleFile, ProvenBundle};
 pub use rule::DemandedRule;
 pub use tlog_proof::TlogProof;

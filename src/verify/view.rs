@@ -71,6 +71,7 @@ pub(crate) fn at_closing(
         repeats: None,
         time_zone: None,
         counting,
+        run_off: counted.result.run_off().unwrap_or_default(),
         winners: match statement.outcome {
             Outcome::Approved | Outcome::NoConsensus if has_options => {
                 let winners = counted.result.winners(counted.winner.as_ref());

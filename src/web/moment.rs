@@ -39,6 +39,40 @@ impl fmt::Display for Moment {
 /// A `time` element consists only of digits, names of days and months, and its tags.
 impl HtmlSafe for Moment {}
 
+/// The time that is left for voting.
+#[derive(Clone, Debug)]
+pub(crate) enum TimeLeft {
+    /// A sentence without users' texts.
+    Words(String),
+    /// A script counts the seconds until this time.
+    LastCall(Timestamp),
+}
+
+impl TimeLeft {
+    pub(crate) fn in_meeting(last_call_ends: Option<Time>) -> Self {
+        match last_call_ends {
+            Some(ends) => Self::LastCall(ends.timestamp()),
+            None => Self::Words("Voting ends after a last call.".to_owned()),
+        }
+    }
+}
+
+impl fmt::Display for TimeLeft {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Words(words) => f.write_str(words),
+            Self::LastCall(ends) => write!(
+                f,
+                "<b class=\"soon\" role=\"timer\" data-countdown=\"{}\">Last call: voting ends at {} UTC.</b>",
+                ends.as_millisecond(),
+                ends.strftime("%H:%M:%S")
+            ),
+        }
+    }
+}
+
+impl HtmlSafe for TimeLeft {}
+
 /// Says how much time is left until a deadline, as a sentence.
 pub(crate) fn time_left(deadline: Timestamp, now: Timestamp) -> String {
     let seconds = deadline.duration_since(now).as_secs();

@@ -248,3 +248,9 @@ async fn a_cooperative_runs_itself_for_a_year_while_nodes_fail() {
         assert!(!read(&site.cluster.log(id)).contains("eyJ"), "node {id}");
     }
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_club_holds_its_general_meeting() {
+    let site = Site::start().await;
+    completes(&mut site.journey("meeting.mjs"), &[]);
+}

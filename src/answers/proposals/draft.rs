@@ -1,8 +1,8 @@
 //! Builds the document of a new proposal, for the command line and for the form in a browser.
 
 use aegis_ledger::{
-    AnswerVisibility, CountingSettings, Interval, LedgerTime, Method, OFFSET_CHANGES_MAX,
-    OffsetChange, OptionId, ProposalType, ZoneOffsets,
+    AnswerVisibility, CountingSettings, Interval, LedgerTime, Method, NONE_OPTION,
+    OFFSET_CHANGES_MAX, OffsetChange, OptionId, ProposalNo, ProposalType, ZoneOffsets,
 };
 use jiff::Timestamp;
 use jiff::tz::{Offset, TimeZone};
@@ -12,6 +12,8 @@ use super::{DocumentOption, PlannedReview};
 
 /// Without a set time, the first vote of a series may stay a draft for long. Its time zone covers a wait of a year.
 const DRAFT_WAIT_S: u64 = 366 * 86_400;
+/// The label of the option "none of these".
+pub const NONE_LABEL: &str = "None of these";
 
 /// The choices of an author. The document leaves out those that were not made.
 #[derive(Clone, Debug, Default)]
@@ -30,6 +32,8 @@ pub struct ProposalDraft {
     pub budget: Option<u64>,
     /// Seats and the other settings of the count. The threshold is taken from `threshold`, as it was typed.
     pub counting: CountingSettings,
+    /// The motion of the same meeting whose wording the proposal changes.
+    pub amends: Option<ProposalNo>,
     /// A value from [`parse_share`](super::parse_share).
     pub threshold: Option<Value>,
     /// A value from [`parse_share`](super::parse_share).
@@ -67,7 +71,24 @@ impl ProposalDraft {
     /// options were added, which is the order that decides ties.
     pub fn add_option(&mut self, label: &str, cost: Option<u64>) {
         let id = format!("option-{:02}", self.options.len() + 1).parse();
-        let id: OptionId = id.expect("ids can contain letters, digits and hyphens");
+        self.push_option(
+            id.expect("ids can contain letters, digits and hyphens"),
+            label,
+            cost,
+        );
+    }
+
+    /// Adds the option whose victory leaves a seat empty. It must be the last one.
+    pub fn add_none_of_these(&mut self) {
+        self.counting.later.none_of_these = true;
+        self.push_option(
+            NONE_OPTION.parse().expect("it is a valid id"),
+            NONE_LABEL,
+            None,
+        );
+    }
+
+    fn push_option(&mut self, id: OptionId, label: &str, cost: Option<u64>) {
         self.options.push(match cost {
             Some(cost) => DocumentOption::Costly { cost, id },
             None => DocumentOption::Named(id),
@@ -96,6 +117,14 @@ impl ProposalDraft {
                     .map(|share| ("threshold".to_owned(), share)),
             );
         }
+        // A meeting hides the answers unless its document says otherwise.
+        if self.counting.later.meeting.is_some() {
+            counting.insert("results".to_owned(), json!(self.settings.results));
+        }
+        counting.extend(
+            self.amends
+                .map(|motion| ("amends".to_owned(), motion.to_string().into())),
+        );
         let mut metadata = self.settings.metadata();
         for (name, value) in counting {
             metadata.get_or_insert_default()["aegis"][name] = value;

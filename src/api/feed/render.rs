@@ -85,6 +85,10 @@ fn details(archive: &dyn Archive, kind: EventKind) -> Result<EventDetails, Archi
             agent_id: agent,
             by,
         },
+        EventKind::MeetingCalled { meeting, by } => EventDetails::MeetingCalled {
+            meeting_id: meeting,
+            by,
+        },
         EventKind::ErasureOrdered { erasure, due } => EventDetails::ErasureOrdered {
             erasure_id: Text(erasure),
             due_at: Time(due),

@@ -8,6 +8,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use aegis_crypto::Digest;
 use aegis_http::RequestSource;
 use aegis_ledger::ProposalNo;
 use aegis_web::{ApiError, HtmlPage};
@@ -21,11 +22,13 @@ use crate::page_reader::PageReader;
 const WAIT_MAX: Duration = Duration::from_secs(25);
 /// The turnout is read again at this interval, since some changes have no event.
 const REREAD_INTERVAL: Duration = Duration::from_secs(5);
+/// The interval for a meeting, whose attendance changes without events.
+const MEETING_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The last rendering, with its version. `None` until there is one.
 type Rendered = Option<Result<(String, HtmlPage), ApiError>>;
 /// The readers who share a rendering: those of the same vote with the same rights.
-type Audience = (ProposalNo, String);
+type Audience = (String, String);
 
 #[derive(Default)]
 pub(super) struct ProgressPages(Arc<Mutex<HashMap<Audience, watch::Sender<Rendered>>>>);
@@ -39,12 +42,14 @@ impl ProgressPages {
         id: &str,
         seen: &str,
     ) -> Result<HtmlPage, ApiError> {
-        let no: ProposalNo = id.parse().map_err(|_| ApiError {
-            status: 404,
-            code: "not_found".to_owned(),
-            detail: "there is no such page".to_owned(),
-        })?;
-        let mut renderings = self.follow(pages, head, no);
+        if id.parse::<ProposalNo>().is_err() && id.parse::<Digest>().is_err() {
+            return Err(ApiError {
+                status: 404,
+                code: "not_found".to_owned(),
+                detail: "there is no such page".to_owned(),
+            });
+        }
+        let mut renderings = self.follow(pages, head, id.to_owned());
         let is_new = |rendered: &Rendered| match rendered {
             None => false,
             Some(Ok((version, _))) => version != seen,
@@ -69,7 +74,7 @@ impl ProgressPages {
     }
 
     /// Returns the renderings for the readers of this request, and starts to render if nobody follows them yet.
-    fn follow(&self, pages: &Pages, head: &Parts, no: ProposalNo) -> watch::Receiver<Rendered> {
+    fn follow(&self, pages: &Pages, head: &Parts, id: String) -> watch::Receiver<Rendered> {
         // Shared parts contain nothing that only one reader may see, like an own hidden ballot.
         let reader = head.extensions.get::<PageReader>().map(|reader| {
             let mut read_access = reader.read_access.clone();
@@ -80,7 +85,7 @@ impl ProgressPages {
             }
         });
         let rights = reader.as_ref().map(|reader| &reader.read_access);
-        let audience = (no, format!("{rights:?}"));
+        let audience = (id.clone(), format!("{rights:?}"));
         let mut followed = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(sender) = followed.get(&audience) {
             return sender.subscribe();
@@ -101,17 +106,23 @@ impl ProgressPages {
         };
         let (all, edge) = (Arc::clone(&self.0), Arc::clone(&pages.edge));
         tokio::spawn(async move {
-            let changes = edge.service.changes.notifier_for(&edge.service, no);
+            let (changes, interval) = match id.parse() {
+                Ok(no) => (
+                    edge.service.changes.notifier_for(&edge.service, no),
+                    REREAD_INTERVAL,
+                ),
+                Err(_) => (Arc::default(), MEETING_INTERVAL),
+            };
             loop {
                 let mut change = Box::pin(changes.notified());
                 change.as_mut().enable();
-                let rendered = aegis_web::progress(&api, &no.to_string()).await;
+                let rendered = aegis_web::progress(&api, &id).await;
                 let has_failed = rendered.is_err();
                 sender.send_replace(Some(rendered));
                 if !has_failed {
                     tokio::select! {
                         () = change => continue,
-                        () = tokio::time::sleep(REREAD_INTERVAL) => continue,
+                        () = tokio::time::sleep(interval) => continue,
                         () = edge.stop.cancelled() => {}
                         () = sender.closed() => {}
                     }

@@ -68,6 +68,7 @@ async fn carry_out(call: &Call) -> HandlerResult {
         Some(Form::Agent) => drop(call.agent()?),
         Some(Form::Name) => drop(call.named_space()?),
         Some(Form::Erasure) => drop(call.erasure()?),
+        Some(Form::Digest) => drop(super::meetings::id_of(call)?),
         Some(_) => drop(call.proposal()?),
         None => {}
     }

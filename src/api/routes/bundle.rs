@@ -9,22 +9,23 @@ use std::sync::Arc;
 
 use aegis_answers::bundle::{
     Bundle, BundleAuthor, BundleBallot, BundleCheckpoint, BundleElector, BundleEvidence, BundleKey,
-    BundleOmission, BundleRuling, BundleTerms, VERSION,
+    BundleMeeting, BundleMeetingEntry, BundleOmission, BundleRuling, BundleTerms, VERSION,
 };
 use aegis_answers::proposals::BundleDecryption;
 use aegis_crypto::{Jws, Kid, Typ};
 use aegis_http::Holder;
+use aegis_ledger::meetings::Meeting;
 use aegis_ledger::{
     AgentId, AgentKey, Archive, ArchiveError, CheckedBallot, CheckedOrder, Epoch, EvidenceKind,
-    LogIndex, OrderAuthor, Ordinal, Principal, ProposalNo, ProposalRecord, STATEMENT_BYTES_MAX,
-    position_in_round, query,
+    LogIndex, OrderAuthor, Ordinal, Outcome, Principal, ProposalNo, ProposalRecord,
+    STATEMENT_BYTES_MAX, position_in_round, query,
 };
 use bytes::Bytes;
 use futures::StreamExt as _;
 use futures::stream::{self, BoxStream};
 use serde::Serialize;
 
-use crate::backend::Consistency;
+use crate::backend::{Consistency, LedgerView};
 use crate::checkpoint::PublishedCheckpoint;
 use crate::documents::stored_document;
 use crate::problem::Problem;
@@ -120,6 +121,16 @@ pub(super) fn begin(
         ruling: ruling(archive, ordinal)?,
         decryption: decryption(archive, ordinal)?,
         departures: departures.into_iter().map(Into::into).collect(),
+        meeting: match record
+            .meeting()
+            .filter(|_| closing.outcome != Outcome::Cancelled)
+        {
+            Some((id, terms)) => {
+                let found = query::meeting(archive, id)?.ok_or_else(|| lacks("meeting"))?;
+                Some(meeting_log(archive, &found.meeting, terms.entries)?)
+            }
+            None => None,
+        },
         author: match author_signature {
             true => author(archive, &record)?,
             false => None,
@@ -196,24 +207,67 @@ pub(super) fn stream(
     bundle: BundleHead,
     index: LogIndex,
 ) -> BoxStream<'static, io::Result<Bytes>> {
+    pieces(
+        Arc::clone(call.service()),
+        call.identity.holder(),
+        bundle,
+        index,
+    )
+}
+
+/// Like [`stream`], for a bundle that is a part of a longer answer. The caller's right to read it was checked before.
+pub(super) async fn later(
+    service: Arc<Service>,
+    caller: Holder,
+    request: BundleRequest,
+    index: LogIndex,
+) -> io::Result<BoxStream<'static, io::Result<Bytes>>> {
+    let (view, reader) = (
+        view_from(&service, index).await.map_err(cut_short)?,
+        Arc::clone(&service),
+    );
+    let head = service.off_thread(caller.clone(), view, move |archive| {
+        Ok(begin(&reader, archive, request)?)
+    });
+    let head = head.await.map_err(cut_short)?;
+    Ok(pieces(service, caller, head, index))
+}
+
+fn cut_short(problem: Problem) -> io::Error {
+    tracing::error!(detail = problem.detail(), "a bundle was cut short");
+    io::Error::other(problem.detail().to_owned())
+}
+
+fn pieces(
+    service: Arc<Service>,
+    caller: Holder,
+    bundle: BundleHead,
+    index: LogIndex,
+) -> BoxStream<'static, io::Result<Bytes>> {
     let BundleHead { head, arrays } = bundle;
-    let (service, caller) = (Arc::clone(call.service()), call.identity.holder());
     let pieces = stream::try_unfold(Some(ArrayPosition::FIRST), move |position| {
         let (service, caller) = (Arc::clone(&service), caller.clone());
         async move {
             let Some(position) = position else {
                 return Ok(None);
             };
-            let piece = read_piece(service, caller, arrays, position, index)
+            read_piece(service, caller, arrays, position, index)
                 .await
-                .map_err(|problem| {
-                    tracing::error!(detail = problem.detail(), "a bundle was cut short");
-                    io::Error::other(problem.detail().to_owned())
-                })?;
-            Ok(Some(piece))
+                .map(Some)
+                .map_err(cut_short)
         }
     });
     stream::iter([Ok(Bytes::from(head))]).chain(pieces).boxed()
+}
+
+async fn view_from(service: &Service, index: LogIndex) -> Result<LedgerView, Problem> {
+    let view = service.backend.view(Consistency::Stale).await?;
+    match view.index < index {
+        true => Err(Problem::internal(
+            "this node's state is older than at the beginning of the bundle",
+        )),
+        false => Ok(view),
+    }
 }
 
 async fn read_piece(
@@ -223,12 +277,7 @@ async fn read_piece(
     position: ArrayPosition,
     index: LogIndex,
 ) -> Result<(Bytes, Option<ArrayPosition>), Problem> {
-    let view = service.backend.view(Consistency::Stale).await?;
-    if view.index < index {
-        return Err(Problem::internal(
-            "this node's state is older than at the beginning of the bundle",
-        ));
-    }
+    let view = view_from(&service, index).await?;
     let reader = Arc::clone(&service);
     let read = service.off_thread(caller, view, move |archive| {
         Ok(arrays.write(&reader, archive, position)?)
@@ -491,6 +540,35 @@ impl Arrays {
         }
         Ok(page.next)
     }
+}
+
+/// The rules of a meeting and the first entries of its log, with the keys that have signed them.
+pub(super) fn meeting_log(
+    archive: &dyn Archive,
+    meeting: &Meeting,
+    entries: u32,
+) -> Result<BundleMeeting, ArchiveError> {
+    let log = query::meeting_log(archive, meeting, 0..entries)?
+        .into_iter()
+        .map(|entry| {
+            let key = entry
+                .signer()
+                .map(|(agent, kid)| key_of(archive, agent, &kid))
+                .transpose()?;
+            Ok(BundleMeetingEntry {
+                time_ms: entry.at.0,
+                document: entry.event.document(),
+                by: entry.by,
+                statement: entry.statement,
+                key,
+            })
+        });
+    Ok(BundleMeeting {
+        space: meeting.basis.space.clone(),
+        rules: meeting.basis.rules.to_canonical(),
+        adopted_by: aegis_answers::Text(meeting.basis.adopted_by),
+        log: log.collect::<Result<_, ArchiveError>>()?,
+    })
 }
 
 /// The decryption that led to a closing, if there is one.

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use aegis_answers::bundle::Bundle;
 use aegis_answers::{ProblemDocument, schema};
 use aegis_crypto::Digest;
-use aegis_ledger::{Archive, Ordinal, ProposalNo, ProposalRecord, Refusal, Status, query};
+use aegis_ledger::{Archive, Genesis, Ordinal, ProposalNo, ProposalRecord, Refusal, Status, query};
 use http::header::{ACCEPT, VARY};
 use http::{HeaderMap, HeaderValue};
 
@@ -78,7 +78,7 @@ pub(crate) async fn certificate(call: &Call) -> HandlerResult {
     let (index, envelope) = loop {
         let change = long_poll.subscribe();
         let view = call.read(consistency).await?;
-        match find_certificate(call, &*view.archive, no, round) {
+        match find_certificate(call.backend().genesis(), &*view.archive, no, round) {
             Ok((_, envelope)) => break (view.index, envelope),
             Err(problem) if problem.code() != NOT_CERTIFIED => return Err(problem),
             Err(problem) if !long_poll.wait_for_change(change).await => return Err(problem),
@@ -114,14 +114,13 @@ fn round(parameters: &mut Query<'_>) -> Result<Option<u32>, Problem> {
 
 /// Finds the certificate for a round of a proposal, or the reason why there is none.
 fn find_certificate(
-    call: &Call,
+    genesis: &Genesis,
     archive: &dyn Archive,
     no: ProposalNo,
     round: Option<u32>,
 ) -> Result<(Ordinal, String), Problem> {
     let found = query::proposal(archive, no)?;
     let view = found.ok_or_else(|| Refusal::unknown_proposal(no))?;
-    let genesis = call.backend().genesis();
     if query::newest_committee(archive, genesis)?.is_none() {
         return Err(Problem::not_certified(NO_COMMITTEE));
     }
@@ -245,19 +244,12 @@ pub(crate) async fn bundle(call: &Call) -> HandlerResult {
     let author_signature = parameters.flag("author_signature")?;
     let view = call.read(parameters.finish()?).await?;
     let index = view.index;
-    let (ordinal, certificate) = find_certificate(call, &*view.archive, no, round)?;
-    let record = query::proposal(&*view.archive, no)?;
-    let document = stored_document(&*view.archive, no)?;
-    if record.is_some_and(|view| view.record.digest != Digest::of(&document)) {
-        return Err(Problem::erased(no).at(index));
-    }
-    require_bundle(&*view.archive, no).map_err(|problem| problem.at(index))?;
+    let request = bundle_request(call.backend().genesis(), &*view.archive, no, round)
+        .map_err(|problem| problem.at(index))?;
     let request = BundleRequest {
-        proposal: no,
-        ordinal,
-        certificate,
         justifications,
         author_signature,
+        ..request
     };
     let service = Arc::clone(call.service());
     let bundle = call.off_thread(view, move |archive| {
@@ -265,4 +257,27 @@ pub(crate) async fn bundle(call: &Call) -> HandlerResult {
     });
     let stream = bundle::stream(call, bundle.await?, index);
     Ok(Reply::stream("application/json", None, stream).at(index))
+}
+
+/// Finds the closing for a bundle. Fails if it has no certificate, or if its text or its ballots are gone.
+pub(super) fn bundle_request(
+    genesis: &Genesis,
+    archive: &dyn Archive,
+    no: ProposalNo,
+    round: Option<u32>,
+) -> Result<BundleRequest, Problem> {
+    let (ordinal, certificate) = find_certificate(genesis, archive, no, round)?;
+    let document = stored_document(archive, no)?;
+    if query::proposal(archive, no)?.is_some_and(|view| view.record.digest != Digest::of(&document))
+    {
+        return Err(Problem::erased(no));
+    }
+    require_bundle(archive, no)?;
+    Ok(BundleRequest {
+        proposal: no,
+        ordinal,
+        certificate,
+        justifications: false,
+        author_signature: false,
+    })
 }

@@ -20,9 +20,9 @@ use utoipa_swagger_ui::Config;
 
 use super::{
     acts, advice, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
-    committee, drafting, erasures, events, governance, invitations, looks, node, outcomes, people,
-    post_quantum, proposals, results, rounds, search, signers, spaces, steps, sybil, table, tiers,
-    tokens, turnout, votes,
+    committee, drafting, erasures, events, governance, invitations, looks, meetings, minutes, node,
+    outcomes, people, post_quantum, proposals, results, rounds, search, signers, spaces, steps,
+    sybil, table, tiers, tokens, turnout, votes,
 };
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -145,6 +145,11 @@ struct PublicDocument;
     approval_rules::read,
     approval_rules::overrides,
     tiers::list,
+    meetings::list,
+    meetings::read,
+    meetings::attendance,
+    minutes::read,
+    minutes::file,
     signers::list,
     signers::read,
     signers::jwks,

@@ -186,6 +186,7 @@ cursor! {
     ErasureNo = "erasures"
     Name = "settings"
     SpaceId = "spaces"
+    aegis_crypto::Digest = "meetings"
 }
 
 impl Cursor for Ordinal {

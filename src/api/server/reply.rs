@@ -45,6 +45,9 @@ impl Reply {
                 erasure_id: Text(erasure),
                 due_at: Time(due),
             }),
+            Receipt::MeetingPlanned(meeting_id) => {
+                Self::json(&aegis_answers::meetings::MeetingPlanned { meeting_id })
+            }
             Receipt::Done => Self::no_content(),
             _ => return Err(Problem::wrong_receipt()),
         };

@@ -30,6 +30,7 @@ mod hostile;
 mod input;
 mod limits;
 mod looks;
+mod meetings;
 mod nested;
 mod node;
 mod observed;

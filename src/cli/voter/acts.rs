@@ -286,6 +286,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
     }
     context.console.line(match answer.value {
         ActReceipt::Done => message,
+        ActReceipt::MeetingPlanned(planned) => planned.meeting_id.to_string(),
         ActReceipt::ErasureOrdered(ordered) => erasures::describe_ordered(&ordered),
         ActReceipt::Stepped(stepped) => {
             let status = plain(&stepped.status.to_string());

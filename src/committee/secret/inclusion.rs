@@ -3,6 +3,8 @@
 //! A leader could otherwise prevent new keys, or learn a result from the partial decryptions and hold it back. It is
 //! enough for it to drop the contribution of one seat, but one complaint replaces no leader. So a seat sends a missing
 //! contribution to all others, which submit it too.
+//!
+//! Statements for meetings take the same way. The node that receives one sends it to all seats at once.
 
 use std::collections::BTreeMap;
 use std::convert::Infallible;
@@ -10,7 +12,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_crypto::Digest;
-use aegis_ledger::{Command, ProposalNo, SignatureId, SigningMessage, key, query};
+use aegis_ledger::query::MeetingStatement;
+use aegis_ledger::{Command, LedgerTime, ProposalNo, SignatureId, SigningMessage, key, query};
 use aegis_peers::NodeId;
 use futures::future::join_all;
 use tokio::sync::Notify;
@@ -30,6 +33,8 @@ const CHECK_INTERVAL: Duration = Duration::from_secs(1);
 const ANSWER_WITHIN: Duration = Duration::from_secs(1);
 /// Maximum number of contributions that are held for each other node. It sends the others again later.
 const HELD_PER_NODE_MAX: usize = 16;
+/// Maximum number of statements for meetings that are held for each node. An honest leader frees them within two checks.
+const STATEMENTS_PER_NODE_MAX: usize = 1_024;
 /// After so many checks that miss nothing, the leader has stopped dropping contributions. One check is not enough:
 /// nothing is missing for a moment when the seats give up a key and begin the next one.
 const QUIET_CHECKS_MAX: u32 = 5;
@@ -42,6 +47,14 @@ enum Subject {
     Signature(SignatureId),
     /// The seat's address for the signer whose space and name have this digest.
     Address(Digest),
+    /// The statement for a meeting whose command has this digest.
+    Statement(Digest),
+}
+
+impl Subject {
+    const fn is_statement(self) -> bool {
+        matches!(self, Self::Statement(_))
+    }
 }
 
 /// The node that sent a contribution, or `None` for this seat, and its subject.
@@ -97,18 +110,27 @@ impl HeldContributions {
                     Subject::Address(Digest::of(key::signer(claim.space.as_ref(), &claim.signer)))
                 }
             },
+            _ if MeetingStatement::of(&command).is_some() => Subject::Statement(command.digest()),
             _ => return false,
         };
         let held = &mut self.lock().held;
         let before = held.get(&(from, subject));
-        let of_node = held.keys().filter(|(node, _)| *node == from);
-        if from.is_some() && before.is_none() && of_node.count() >= HELD_PER_NODE_MAX {
+        let is_statement = subject.is_statement();
+        let of_node = held
+            .keys()
+            .filter(|(node, other)| *node == from && other.is_statement() == is_statement);
+        let max = if is_statement {
+            STATEMENTS_PER_NODE_MAX
+        } else {
+            HELD_PER_NODE_MAX
+        };
+        if from.is_some() && before.is_none() && of_node.count() >= max {
             return false;
         }
         if before.is_none_or(|before| before.command != command) {
             let contribution = HeldContribution {
                 command,
-                is_due: from.is_some(),
+                is_due: from.is_some() && !is_statement,
                 submitted_to: None,
             };
             held.insert((from, subject), contribution);
@@ -200,7 +222,7 @@ impl Resubmitter {
             let report = self.recorder.leader();
             let missing = match report.is_behind {
                 true => Vec::new(),
-                false => self.missing().await?,
+                false => self.missing(report.now).await?,
             };
             let was_submitted = |leader: &Leader| {
                 let mut missing = missing.iter();
@@ -219,7 +241,10 @@ impl Resubmitter {
 
     /// Returns the contributions that the ledger should have by now, and tells the other seats about this seat's.
     /// Forgets those that the ledger does not wait for.
-    async fn missing(&mut self) -> Result<Vec<(Slot, HeldContribution)>, ValidatorError> {
+    async fn missing(
+        &mut self,
+        now: LedgerTime,
+    ) -> Result<Vec<(Slot, HeldContribution)>, ValidatorError> {
         let due = self.held.due();
         if due.is_empty() {
             return Ok(due);
@@ -228,7 +253,11 @@ impl Resubmitter {
         let check = move || {
             let (view, mut missing) = (ledger.store.view(), Vec::new());
             for (slot, due) in due {
-                match query::awaits_contribution(&view, &ledger.genesis, &due.command)? {
+                let is_awaited = match MeetingStatement::of(&due.command) {
+                    Some(statement) => statement.is_awaited(&view, &ledger.genesis, now)?,
+                    None => query::awaits_contribution(&view, &ledger.genesis, &due.command)?,
+                };
+                match is_awaited {
                     true => missing.push((slot, due)),
                     false => held.forget(slot, &due.command),
                 }

@@ -113,6 +113,10 @@ impl Ledger {
             },
             AuthorizedGroup::Author => is_administrator || is_author,
             AuthorizedGroup::Delegator => id.is_some(),
+            AuthorizedGroup::Member
+            | AuthorizedGroup::Manager
+            | AuthorizedGroup::Chair
+            | AuthorizedGroup::Officer => false,
             AuthorizedGroup::RegistrarOrAgent | AuthorizedGroup::PresentKey => {
                 let is_agent =
                     matches!(about, PermissionSubject::Agent(agent) if id == Some(agent));

@@ -46,9 +46,29 @@ impl Totals {
         with_most_power(&self.options, seats)
     }
 
-    /// Whether an option has more than half of the power of the `valid` ballots.
+    /// Gives the seats only to options that have more than half of the power of the `valid` ballots. If a seat stays empty
+    /// for that reason, and not because an option that `is_none` has won one, this also returns the options for a run-off.
     #[must_use]
-    pub fn has_majority(&self, option: OptionNo, valid: u128) -> bool {
+    pub fn winners_by_majority(
+        &self,
+        seats: usize,
+        valid: u128,
+        is_none: impl Fn(OptionNo) -> bool,
+    ) -> (Winners, Option<Vec<OptionNo>>) {
+        let mut winners = self.winners(seats);
+        let lacks_majority = |option| !self.has_majority(option, valid);
+        let stopped = winners
+            .clone()
+            .stop_at(|option| lacks_majority(option) || is_none(option));
+        let run_off = stopped.filter(|option| lacks_majority(*option)).map(|_| {
+            winners.stop_at(lacks_majority);
+            self.run_off(winners.elected.len(), seats)
+        });
+        (winners, run_off)
+    }
+
+    /// Whether an option has more than half of the power of the `valid` ballots.
+    fn has_majority(&self, option: OptionNo, valid: u128) -> bool {
         let total = self.options.get(option.index());
         total.is_some_and(|total| total.power > valid.saturating_sub(total.power))
     }

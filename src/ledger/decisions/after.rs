@@ -212,7 +212,7 @@ impl Operation for Resume {
         ledger.begin_round(tx, record, ordinal, RoundCause::Replacement)?;
         Ok(Receipt::Stepped {
             proposal: no,
-            status: Status::Voting,
+            status: ledger.stored_proposal(tx, no)?.status,
         })
     }
 }
@@ -608,6 +608,9 @@ impl Ledger {
         begins: RoundCause,
     ) -> Result<(), ArchiveError> {
         let no = record.no;
+        if !self.can_meeting_repeat(tx, &record)? {
+            return self.cancel_unrepeatable(tx, record);
+        }
         if !self.renew_key(tx, &mut record, ordinal, begins) {
             return Ok(());
         }
@@ -624,7 +627,9 @@ impl Ledger {
             .ok_or_else(|| missing("record of its opening"))?;
         let period_ms = frozen.deadline.since_ms(frozen.opened_at);
         frozen.opened_at = tx.time;
-        frozen.deadline = tx.time.plus_ms(period_ms);
+        if frozen.meeting.is_none() {
+            frozen.deadline = tx.time.plus_ms(period_ms);
+        }
         if self.committee.is_some() && ordinal < self.certified_from {
             electorate = self.only_attested(electorate);
             let quorum = read_document(tx.archive, no)?.quorum;
@@ -661,6 +666,21 @@ impl Ledger {
         self.record_absent_electors(tx, &record, &electorate, &mut voting);
         tx.put(key::proposal(no), &voting.poll.tally());
         self.agenda.begin_voting(record, voting);
+        self.repeat_in_meeting(tx, no)
+    }
+
+    /// Cancels a vote whose meeting cannot repeat it.
+    fn cancel_unrepeatable(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        mut record: ProposalRecord,
+    ) -> Result<(), ArchiveError> {
+        self.release_key(tx, record.frozen.as_ref());
+        if record.status != Status::Cancelled {
+            return self.close_again(tx, record, Outcome::Cancelled, None);
+        }
+        record.next_at = None;
+        tx.put(key::proposal(record.no), &record);
         Ok(())
     }
 

@@ -334,6 +334,7 @@ impl Ledger {
             words: words.map(|words| state::voting::half(&words.normal)),
         };
         let power = voting.voting_rights().power(elector);
+        let is_first = voting.cast_of(elector).is_none();
         let counts = voting.count_ballot(elector, cast, marks.clone(), checked.confidence);
         let checks = BallotChecks::under(&voting.frozen);
         let hides_answers = voting.hides_answers;
@@ -387,6 +388,9 @@ impl Ledger {
                 justification: words,
             };
             self.inspect(tx, checks, record.round, &cast)?;
+        }
+        if is_first {
+            self.stop_awaiting_voter(tx, no, &record.voter)?;
         }
         self.close_early(tx, no)?;
         Ok(CastReceipt {
@@ -486,7 +490,7 @@ fn check_binding(
     if voter.key_named(&checked.kid).is_none() {
         return Err(Refusal::other_key(checked.kid, *voter.key.kid()));
     }
-    let late = now > voting.frozen.deadline && !checked.is_signed_by(voting.frozen.deadline);
+    let late = now > voting.frozen.ends() && !checked.is_signed_by(voting.frozen.ends());
     if late {
         return Err(Refusal::VotingClosed {
             proposal: checked.proposal,

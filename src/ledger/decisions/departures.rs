@@ -50,6 +50,9 @@ impl Ledger {
                 self.record_departure(tx, proposal, (id, no), cause)?;
                 self.store_tally(tx, proposal);
             }
+            if cause.is_some() {
+                self.sign_out_former_voter(tx, proposal, id)?;
+            }
         }
         // A closing can change the standing of another agent, and close further votes.
         own.into_iter()

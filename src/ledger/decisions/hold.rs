@@ -22,7 +22,7 @@ impl FrozenTerms {
         let hold_ended = LedgerTime(closed_at.0.saturating_sub(INCLUSION_GRACE_MS));
         match self.is_standing() {
             true => self.deadline.min(hold_ended),
-            false => self.deadline,
+            false => self.ends(),
         }
     }
 }

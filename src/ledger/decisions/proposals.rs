@@ -16,6 +16,7 @@ use crate::authority::signed::{STATEMENT_BYTES_MAX, StatementClock, check_order_
 use crate::documents::approvals::Approval;
 use crate::documents::document::{Deadline, Document, Electorate, read_document_text};
 use crate::documents::settings::ProposalSettings;
+use crate::meetings::MeetingOpening;
 use crate::memory::state::Ledger;
 use crate::memory::state::spaces::{ProposalSpace, SpaceRecord};
 use crate::memory::state::voting::Voting;
@@ -71,6 +72,7 @@ impl Ledger {
             settings,
             windows,
             for_signer,
+            item,
         } = self.prepare(tx, principal, text, signature)?;
         let (no, digest) = (record.no, record.digest);
         if opening.is_some() {
@@ -83,6 +85,9 @@ impl Ledger {
         }
         if let Some(admitted) = for_signer {
             self.enter_for_signer(tx, no, admitted);
+        }
+        if let Some(item) = item {
+            self.enter_item(tx, item)?;
         }
         match opening {
             Some(opening) => {
@@ -297,6 +302,7 @@ impl Ledger {
         {
             self.present_agent(id)?;
         }
+        self.check_step_in_meeting(tx, principal, &record, kind)?;
         let refused = Reason::ActOn {
             proposal: no,
             author: record.author.clone(),
@@ -312,6 +318,20 @@ impl Ledger {
         if matches!(kind, Step::Cancel | Step::Tally) {
             self.check_relay_does_not_end(tx, principal, &record)?;
         }
+        if kind == Step::Cancel {
+            self.remove_item(tx, no)?;
+        }
+        self.carry_out_step(tx, record, kind)
+    }
+
+    /// Changes a proposal's status, without checking who asks for it.
+    pub(crate) fn carry_out_step(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        record: ProposalRecord,
+        kind: Step,
+    ) -> CommandResult {
+        let no = record.no;
         let illegal = Refusal::IllegalTransition {
             proposal: no,
             status: record.status,
@@ -324,7 +344,7 @@ impl Ledger {
             (Step::Review, Status::Draft) => self.review(tx, record),
             (Step::Open, Status::Draft | Status::Review) => {
                 self.check_turn(tx, &record)?;
-                self.open_voting(tx, record)?
+                self.open_voting(tx, record, None)?
             }
             (Step::Cancel, Status::Halted) if waits => {
                 return Err(Refusal::NotCertified { proposal: no }.into());
@@ -407,21 +427,48 @@ impl Ledger {
         &mut self,
         tx: &mut Transaction<'_>,
         mut record: ProposalRecord,
+        meeting: Option<&MeetingOpening<'_>>,
     ) -> Result<Status, CommandError> {
         let (text, document) = read_document_text(tx, record.no)?;
-        let policy = self
-            .policy_in(document.space.as_ref(), record.category)
-            .clone();
-        let by_deciders = self.is_for_deciders(tx, &document, record.effect.as_ref())?;
+        let policy = self.policy_for(&document, record.category).clone();
+        let setting = match meeting {
+            Some(meeting) => VoteSetting::Meeting(meeting),
+            None => self.setting_of(tx, &document, &record)?,
+        };
         let settings = tx.read::<ProposalSettings>(&key::proposal(record.no))?;
         let settings = settings.unwrap_or_default();
-        let opening = self.freeze(&record, &document, &settings, policy, tx.time, by_deciders)?;
+        let opening = self.freeze(&record, &document, &settings, policy, tx.time, setting)?;
         self.check_tiers(tx, &record, &document, &text)?.store(tx);
         let (no, planned) = (record.no, record.next_at.take());
         self.move_to(tx, &mut record, Status::Voting);
         self.begin_voting(tx, record, opening)?;
         self.continue_series(tx, no, planned.unwrap_or(tx.time))?;
         Ok(Status::Voting)
+    }
+
+    /// Returns the policy that a category has for a document. An owner can give a space a weaker policy, so the cluster's
+    /// policy decides on the rules for meetings.
+    pub(crate) fn policy_for(&self, document: &Document, category: Category) -> &Policy {
+        let space = document
+            .space
+            .as_ref()
+            .filter(|_| document.meeting_rules().is_none());
+        self.policy_in(space, category)
+    }
+
+    /// Returns the setting of a vote outside of a meeting.
+    fn setting_of(
+        &self,
+        tx: &Transaction<'_>,
+        document: &Document,
+        record: &ProposalRecord,
+    ) -> Result<VoteSetting<'static>, ArchiveError> {
+        Ok(
+            match self.is_for_deciders(tx, document, record.effect.as_ref())? {
+                true => VoteSetting::Deciders,
+                false => VoteSetting::Usual,
+            },
+        )
     }
 
     /// Computes all terms that are fixed when voting opens, without changing anything.
@@ -432,23 +479,34 @@ impl Ledger {
         settings: &ProposalSettings,
         policy: Policy,
         now: LedgerTime,
-        by_deciders: bool,
+        setting: VoteSetting<'_>,
     ) -> Result<OpeningTerms, Refusal> {
-        let policy = match by_deciders {
-            true => self.policy_of_deciders(policy),
-            false => policy,
+        let by_deciders = matches!(setting, VoteSetting::Deciders);
+        let (policy, meeting) = match setting {
+            VoteSetting::Usual => (policy, None),
+            VoteSetting::Deciders => (self.policy_of_deciders(policy), None),
+            VoteSetting::Meeting(opening) => (
+                opening.meeting.basis.rules.applied_to(policy),
+                Some(opening),
+            ),
         };
         self.check_secret_vote(settings, document, &policy)?;
         self.check_threshold(document, &policy)?;
         let level = self.core.level;
         let terms = settings.check_counting(document, &policy, level)?;
-        let deadline = round_ends(document, &policy, terms.max_rounds, now)?;
+        let deadline = match meeting {
+            Some(opening) => opening.deadline(&policy, now)?,
+            None => round_ends(document, &policy, terms.max_rounds, now)?,
+        };
         settings.check_standing(document, &policy, &terms, now)?;
         let category = record.category;
         let mut electorate = self.electorate(document, category, &policy, terms.power, now)?;
         if by_deciders {
             electorate = self.deciders_among(electorate)?;
         }
+        let meeting = meeting
+            .map(|opening| opening.call_roll(&mut electorate, settings.is_secret()))
+            .transpose()?;
         self.check_credits(document, &policy, &electorate)?;
         let mut min_participants = terms.min_participants;
         if settings.is_secret() {
@@ -503,10 +561,10 @@ impl Ledger {
             voting_digest: Digest::ZERO,
             quorum_required: 0,
             policy,
-            tally_version: level
-                .tally_version_of(settings.is_secret(), !settings.counting.is_default()),
+            tally_version: level.tally_version_of(settings.is_secret(), &settings.counting),
             joint_key,
             counting: settings.counting,
+            meeting,
         };
         frozen.set_electorate(&electorate, document.quorum);
         frozen.voting_digest = frozen.binding(record.digest);
@@ -592,6 +650,15 @@ impl Ledger {
         let record = tx.read::<ProposalRecord>(&key::proposal(record.no))?;
         Ok(record.map_or(status, |record| record.status))
     }
+}
+
+/// The setting in which a vote opens.
+#[derive(Clone, Copy)]
+enum VoteSetting<'m> {
+    Usual,
+    /// Only the cluster's deciders vote.
+    Deciders,
+    Meeting(&'m MeetingOpening<'m>),
 }
 
 /// The terms that are fixed when voting opens.

@@ -16,6 +16,7 @@
 //! | `rules` | absent if voting never opened; otherwise the rules of the vote, an object with the fields below |
 //! | `rules.budget` | the maximum total cost of the chosen options |
 //! | `rules.electorate_size` | number of electors |
+//! | `rules.in_meeting` | absent outside of a meeting; otherwise an object with the fields of [`MeetingTerms`] |
 //! | `rules.max_rounds` | the maximum number of rounds that the proposal can have |
 //! | `rules.method` | the voting method |
 //! | `rules.options` | the options in the order of their ids; each is an object with `id` and `cost` |
@@ -25,6 +26,7 @@
 //! | `rules.tally_version` | version of the counting rules |
 //! | `rules.threshold` | share of votes that `for` must reach, as the policy writes it: `0.501` or `2/3` |
 //! | `rules.seats`, … | the [counting settings](crate::CountingSettings) that differ from their defaults |
+//! | `run_off` | ids of the options for a run-off, best first; absent unless a seat stays empty for lack of a majority |
 //! | `tied` | ids of the options that are tied for the last seat; absent if there are none, and below tally version 4 |
 //! | `winner` | id of the winning option; absent if there is none, if there are several seats, and with tally version 1 |
 
@@ -38,11 +40,11 @@ use serde::Serialize;
 use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
-use crate::count::{OptionNo, Weight, Winners};
+use crate::count::{OptionNo, Weight};
 use crate::memory::poll::Poll;
 use crate::memory::state::voting::Voting;
 use crate::memory::tally::TallyRules;
-use crate::tables::record::{Departure, FrozenTerms, Tally};
+use crate::tables::record::{Departure, FrozenTerms, MeetingTerms, Tally};
 use crate::types::choice::{Alternative, Choice, Marks};
 use crate::types::ids::{Name, OptionId};
 use crate::types::kinds::Outcome;
@@ -88,18 +90,22 @@ struct NamedWinners<'r> {
     elected: Vec<&'r OptionId>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     tied: Vec<&'r OptionId>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    run_off: Vec<&'r OptionId>,
     #[serde(skip_serializing_if = "Option::is_none")]
     winner: Option<&'r OptionId>,
 }
 
 impl<'r> NamedWinners<'r> {
-    fn of(winners: &Winners, frozen: &'r FrozenTerms) -> Self {
+    fn of(counted: &CountedOptions, frozen: &'r FrozenTerms) -> Self {
+        let winners = &counted.winners;
         let ids = |options: &[OptionNo]| -> Vec<_> {
             let id = |option: &OptionNo| Some(&frozen.options.get(option.index())?.id);
             options.iter().filter_map(id).collect()
         };
         let mut named = Self {
             elected: ids(&winners.elected),
+            run_off: ids(&counted.run_off),
             ..Self::default()
         };
         if frozen.counting.seats == 1 {
@@ -123,6 +129,8 @@ struct SideWeights {
 struct VoteRules<'r> {
     budget: u64,
     electorate_size: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    in_meeting: Option<MeetingTerms>,
     max_rounds: u32,
     method: &'static str,
     options: &'r [Alternative],
@@ -180,10 +188,10 @@ pub(crate) fn count_tally(
             winner: None,
         };
     }
-    let counted = CountedOptions::of(frozen, profile);
+    let counted = CountedOptions::of(frozen, &tally, profile);
     let (outcome, mut winners) = match tally.outcome_without_sides(rules) {
         Some(outcome) => (outcome, NamedWinners::default()),
-        None => (counted.outcome, NamedWinners::of(&counted.winners, frozen)),
+        None => (counted.outcome, NamedWinners::of(&counted, frozen)),
     };
     let winner = winners.winner.cloned();
     winners
@@ -202,7 +210,7 @@ pub(crate) fn chosen_options(poll: &Poll, frozen: &FrozenTerms) -> BTreeSet<Opti
     if frozen.options.is_empty() {
         return BTreeSet::new();
     }
-    let counted = CountedOptions::of(frozen, poll.profile());
+    let counted = CountedOptions::of(frozen, &poll.tally(), poll.profile());
     let chosen = match counted.count {
         MethodResult::Shares(shares) => shares.funded.iter().map(|it| it.option).collect(),
         _ => counted.winners.elected,
@@ -337,6 +345,7 @@ impl<'r> VoteRules<'r> {
         Self {
             budget: frozen.budget,
             electorate_size: frozen.electorate_size,
+            in_meeting: frozen.meeting,
             max_rounds: frozen.max_rounds,
             method: frozen.method.as_str(),
             options: &frozen.options,

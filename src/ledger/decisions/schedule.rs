@@ -146,7 +146,7 @@ impl Ledger {
         if let Principal::Agent(id) = &record.author {
             self.proposer(&record.author, id)?;
         }
-        self.open_voting(tx, record).map(drop)
+        self.open_voting(tx, record, None).map(drop)
     }
 
     fn schedule(

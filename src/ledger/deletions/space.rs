@@ -329,6 +329,15 @@ impl Ledger {
         };
         self.delegations.end_all(tx, member.no, &member.id);
         self.conduct.delete(tx, member.no);
+        for row_key in rows_after(
+            tx.archive,
+            Table::MinutesTexts,
+            &key::voter(&member.id),
+            &[],
+            usize::MAX,
+        )? {
+            tx.delete(Table::MinutesTexts, row_key);
+        }
         let removed = AgentRecord {
             name: ERASED.to_owned(),
             standing: Standing::Removed,

@@ -4,7 +4,7 @@ use crate::documents::document::Document;
 use crate::refusals::counting::CountingFault;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
-use crate::types::counting::{CountingSettings, TieRule};
+use crate::types::counting::{CountingSettings, Majority, NONE_OPTION, TieRule};
 use crate::types::kinds::Method;
 use crate::types::number::Ratio;
 
@@ -27,6 +27,8 @@ impl CountingSettings {
             ("complete", completion),
             ("tie", self.fault_of_tie(document)),
             ("threshold", self.fault_of_threshold(document)),
+            ("majority", self.fault_of_majority(document)),
+            ("none_of_these", self.fault_of_none(document)),
         ];
         let mut faults = faults.into_iter();
         let first = faults.find_map(|(setting, fault)| Some(refuse_setting(setting, fault?)));
@@ -73,6 +75,28 @@ impl CountingSettings {
         } else {
             (!threshold.is_short()).then_some(CountingFault::LongFraction)
         }
+    }
+
+    fn fault_of_majority(&self, document: &Document) -> Option<CountingFault> {
+        let has_options = !document.options.is_empty();
+        let has_totals = matches!(document.method, Some(Method::Plurality | Method::Approval));
+        match self.later.majority? {
+            _ if has_options && !has_totals => Some(CountingFault::MajorityOfMethod),
+            Majority::Absolute => (!has_options).then_some(CountingFault::MajorityOfSides),
+            Majority::Present if self.later.meeting.is_none() => {
+                Some(CountingFault::PresentOutsideMeeting)
+            }
+            Majority::Present => self.absent.map(|_| CountingFault::PresentAndAbsent),
+        }
+    }
+
+    fn fault_of_none(&self, document: &Document) -> Option<CountingFault> {
+        let has_none = document
+            .options
+            .iter()
+            .any(|option| option.id.as_str() == NONE_OPTION);
+        let is_election = has_none && document.method != Some(Method::Budget);
+        (self.later.none_of_these && !is_election).then_some(CountingFault::NoneMissing)
     }
 
     /// Returns the threshold of a vote whose method would have the threshold `least` without these settings.

@@ -5,6 +5,7 @@
 //! | `configuration_change` | `{"committee": {...}}` | changes a seat of the committee, see [`CommitteeChange`] |
 //! | `configuration_change` | any other fields | sets the parameters with these names |
 //! | `configuration_change` | `{"deciders": ["ann", "ben"]}` | replaces the cluster's [deciders](crate::DecidersRecord); from level 3 on |
+//! | `configuration_change` | `{"meeting_rules": {...}}` | sets the [rules for meetings](MeetingRules) of its space; from level 7 on |
 //! | `policy_update` | `{"policy": {...}}` | installs the next version of a [policy](Policy), which must be complete |
 //! | `policy_update` | `{"policies": [{...}, {...}]}` | installs the next versions of several policies; from [level](crate::Level) 2 on |
 //! | `policy_update` | `{"category": "critical", "policy": "safety"}` | changes the policy that a category uses |
@@ -27,8 +28,10 @@ use crate::documents::document::Document;
 use crate::memory::key_stock::{SECRET_BALLOTS_PARAMETER, is_true};
 use crate::memory::signers::{KEEP_OLD_KEY_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER};
 use crate::memory::state::Ledger;
+use crate::refusals::meeting::MeetingFault;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::rules::meeting::{MEETING_RULES_FIELD, MeetingRules};
 use crate::rules::policy::Policy;
 use crate::tables::archive::ArchiveError;
 use crate::tables::genesis::Genesis;
@@ -94,6 +97,16 @@ impl Document {
         members.is_ok_and(|members| members.keys().eq([parameter]))
     }
 
+    /// Returns the rules for meetings that the document proposes, if it has valid ones.
+    #[must_use]
+    pub fn meeting_rules(&self) -> Option<MeetingRules> {
+        let is_change = self.change() == Some(LedgerChange::MeetingRules);
+        let members = read::<RawMembers>("content", &self.content)
+            .ok()
+            .filter(|_| is_change)?;
+        meeting_rules(&members).ok()?
+    }
+
     /// Returns the kind of change to the ledger that the document asks for, or `None` if its effects are outside the
     /// ledger. This needs no ledger, so a voter's program can tell it from the bytes that it signs.
     #[must_use]
@@ -108,6 +121,9 @@ impl Document {
             _ if action == ROLLBACK => LedgerChange::Rollback,
             ProposalType::ConfigurationChange if has("committee") => LedgerChange::Committee,
             ProposalType::ConfigurationChange if has("deciders") => LedgerChange::Deciders,
+            ProposalType::ConfigurationChange if rules_in(&members).is_some() => {
+                LedgerChange::MeetingRules
+            }
             ProposalType::ConfigurationChange if !members.is_empty() => LedgerChange::Parameters,
             ProposalType::EmergencyAction if self.sets_only(SIGNING_KEY_PARAMETER) => {
                 LedgerChange::Parameters
@@ -127,6 +143,7 @@ impl Document {
 pub enum LedgerChange {
     Committee,
     Deciders,
+    MeetingRules,
     Parameters,
     Policies,
     Category,
@@ -140,6 +157,23 @@ type RawMembers = BTreeMap<String, Box<RawValue>>;
 fn read<'a, T: Deserialize<'a>>(field: &str, text: &'a str) -> Result<T, Refusal> {
     from_slice_strict(text.as_bytes(), JsonLimits::default())
         .map_err(|error| Refusal::invalid(field, error))
+}
+
+/// Returns the text of the rules for meetings. Other values than objects are parameters with this name.
+fn rules_in(members: &RawMembers) -> Option<&str> {
+    let text = members.get(MEETING_RULES_FIELD)?.get();
+    text.starts_with('{').then_some(text)
+}
+
+fn meeting_rules(members: &RawMembers) -> Result<Option<MeetingRules>, Refusal> {
+    let Some(text) = rules_in(members) else {
+        return Ok(None);
+    };
+    if members.len() > 1 {
+        return Err(Refusal::invalid("content", MeetingFault::RulesNotAlone));
+    }
+    let rules: MeetingRules = read("content.meeting_rules", text)?;
+    rules.check().map(|()| Some(rules))
 }
 
 impl Ledger {
@@ -215,6 +249,11 @@ impl Ledger {
                 return Err(Refusal::invalid("content", Reason::DecidersNotAlone));
             }
             return self.new_deciders(deciders.get()).map(Some);
+        }
+        if self.core.level.has_meetings()
+            && let Some(rules) = meeting_rules(&members)?
+        {
+            return Ok(Some(Effect::MeetingRules(rules)));
         }
         if members.len() > PARAMETERS_MAX {
             let (found, max) = (members.len(), PARAMETERS_MAX);
@@ -342,6 +381,11 @@ impl Ledger {
             Effect::Deciders(deciders) => {
                 let before = self.replace_deciders(tx, proposal, deciders);
                 before.map(Effect::Deciders)
+            }
+            // A rollback needs fewer votes than new rules, so it must not bring back the earlier ones.
+            Effect::MeetingRules(rules) => {
+                tx.adopt_meeting_rules(proposal, rules)?;
+                None
             }
             Effect::Standing(id, standing) => {
                 let before = self.change_standing(tx, &id, standing)?;

@@ -5,7 +5,7 @@
 
 use std::fmt;
 
-use aegis_crypto::{JsonLimits, from_slice_strict};
+use aegis_crypto::{Digest, JsonLimits, from_slice_strict};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -16,7 +16,7 @@ use crate::tables::archive::ArchiveError;
 use crate::tables::record::Record;
 use crate::tables::table::Table;
 use crate::types::codec;
-use crate::types::counting::{CountingSettings, TieRule};
+use crate::types::counting::{CountingSettings, LaterCounting, Majority, TieRule};
 use crate::types::ids::{LedgerTime, Name, ProposalNo, SpaceId};
 use crate::types::level::Level;
 use crate::types::number::Ratio;
@@ -48,52 +48,125 @@ pub struct ProposalSettings<V = AnswerVisibility> {
     /// Whether a change of the committee is accepted even if signers could lose their keys.
     #[serde(skip)]
     pub abandon_keys: bool,
+    #[serde(skip)]
+    pub links: ItemLinks,
 }
 
-/// The JSON form from level 6 on. Refusals list the known fields, so the earlier levels keep their own form.
-#[derive(Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-struct SettingsInput {
-    rule: Option<NamedRule>,
-    #[serde(with = "crate::refusals::moment::optional")]
-    use_until: Option<LedgerTime>,
-    #[serde(with = "crate::refusals::moment::optional")]
-    opens_at: Option<LedgerTime>,
-    results: AnswerVisibility,
-    repeats: Option<Repeats>,
-    time_zone: Option<ZoneOffsets>,
-    seats: Option<u32>,
-    choose: Option<u32>,
-    complete: bool,
-    tie: TieRule,
-    threshold: Option<Ratio>,
-    absent: Option<Ratio>,
-    hold_s: Option<u64>,
-    signer: Option<NamedSigner>,
-    abandon_keys: bool,
+/// The other proposals of a meeting from which a proposal derives.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct ItemLinks {
+    /// The motion whose wording this proposal changes.
+    pub amends: Option<ProposalNo>,
+    /// The amendment that has passed, if this proposal is the amended motion.
+    pub amendment: Option<ProposalNo>,
+    /// The election of which this proposal is a run-off, or a copy with fewer candidates.
+    pub narrows: Option<ProposalNo>,
 }
+
+impl ItemLinks {
+    /// Returns the motion that this proposal asks to change. The amended motion itself has none.
+    #[must_use]
+    pub fn motion(self) -> Option<ProposalNo> {
+        self.amends.filter(|_| self.amendment.is_none())
+    }
+}
+
+/// Defines a JSON form from level 6 on. Refusals list the known fields, so each level keeps its own form.
+macro_rules! settings_input {
+    ($name:ident, results: $results:ty, { $($later:tt)* }) => {
+        #[derive(Default, Deserialize)]
+        #[serde(default, deny_unknown_fields)]
+        struct $name {
+            rule: Option<NamedRule>,
+            #[serde(with = "crate::refusals::moment::optional")]
+            use_until: Option<LedgerTime>,
+            #[serde(with = "crate::refusals::moment::optional")]
+            opens_at: Option<LedgerTime>,
+            results: $results,
+            repeats: Option<Repeats>,
+            time_zone: Option<ZoneOffsets>,
+            seats: Option<u32>,
+            choose: Option<u32>,
+            complete: bool,
+            tie: TieRule,
+            threshold: Option<Ratio>,
+            absent: Option<Ratio>,
+            hold_s: Option<u64>,
+            signer: Option<NamedSigner>,
+            abandon_keys: bool,
+            $($later)*
+        }
+
+        impl $name {
+            fn into_settings(self, results: AnswerVisibility, later: LaterCounting, links: ItemLinks) -> ProposalSettings {
+                ProposalSettings {
+                    rule: self.rule,
+                    use_until: self.use_until,
+                    opens_at: self.opens_at,
+                    results,
+                    repeats: self.repeats,
+                    time_zone: self.time_zone,
+                    signer: self.signer,
+                    abandon_keys: self.abandon_keys,
+                    links,
+                    counting: CountingSettings {
+                        seats: self.seats.unwrap_or(1),
+                        choose: self.choose,
+                        complete: self.complete,
+                        tie: self.tie,
+                        threshold: self.threshold,
+                        absent: self.absent,
+                        hold_s: self.hold_s,
+                        later,
+                    },
+                }
+            }
+        }
+    };
+}
+
+settings_input!(SettingsInput, results: AnswerVisibility, {});
+settings_input!(NewestSettingsInput, results: GivenVisibility, {
+    majority: Option<Majority>,
+    none_of_these: bool,
+    meeting: Option<Digest>,
+    #[serde(with = "crate::tables::statement::optional_text")]
+    amends: Option<ProposalNo>,
+    #[serde(with = "crate::tables::statement::optional_text")]
+    amendment: Option<ProposalNo>,
+    #[serde(with = "crate::tables::statement::optional_text")]
+    narrows: Option<ProposalNo>,
+});
+
+/// The setting `results`, which can be absent but not `null`.
+#[derive(Default, Deserialize)]
+#[serde(transparent)]
+struct GivenVisibility(#[serde(with = "aegis_crypto::json::present")] Option<AnswerVisibility>);
 
 impl From<SettingsInput> for ProposalSettings {
     fn from(input: SettingsInput) -> Self {
-        Self {
-            rule: input.rule,
-            use_until: input.use_until,
-            opens_at: input.opens_at,
-            results: input.results,
-            repeats: input.repeats,
-            time_zone: input.time_zone,
-            signer: input.signer,
-            abandon_keys: input.abandon_keys,
-            counting: CountingSettings {
-                seats: input.seats.unwrap_or(1),
-                choose: input.choose,
-                complete: input.complete,
-                tie: input.tie,
-                threshold: input.threshold,
-                absent: input.absent,
-                hold_s: input.hold_s,
-            },
-        }
+        let results = input.results;
+        input.into_settings(results, LaterCounting::default(), ItemLinks::default())
+    }
+}
+
+impl From<NewestSettingsInput> for ProposalSettings {
+    fn from(input: NewestSettingsInput) -> Self {
+        let results = input.results.0.unwrap_or(match input.meeting {
+            Some(_) => AnswerVisibility::AtEnd,
+            None => AnswerVisibility::Always,
+        });
+        let later = LaterCounting {
+            meeting: input.meeting,
+            majority: input.majority,
+            none_of_these: input.none_of_these,
+        };
+        let links = ItemLinks {
+            amends: input.amends,
+            amendment: input.amendment,
+            narrows: input.narrows,
+        };
+        input.into_settings(results, later, links)
     }
 }
 
@@ -152,7 +225,7 @@ pub struct NamedSigner {
     pub definition: Option<ProposalNo>,
 }
 
-/// The stored form. The later ones are used only if the proposal has settings of level 6.
+/// The stored form. The later ones are used only if the proposal has settings that earlier ones lack.
 #[derive(Serialize, Deserialize)]
 enum StoredSettings<S> {
     V1(S),
@@ -164,6 +237,15 @@ enum StoredSettings<S> {
         Option<NamedSigner>,
         bool,
     ),
+    V4(
+        S,
+        CountingSettings,
+        Option<ZoneOffsets>,
+        Option<NamedSigner>,
+        bool,
+        LaterCounting,
+        ItemLinks,
+    ),
 }
 
 impl Record for ProposalSettings {
@@ -172,6 +254,18 @@ impl Record for ProposalSettings {
 
     fn encode(&self) -> Vec<u8> {
         let stored = match self.counting.is_default() && self.time_zone.is_none() {
+            _ if self.counting.later != LaterCounting::default() => {
+                let (zone, signer) = (self.time_zone.clone(), self.signer.clone());
+                StoredSettings::V4(
+                    self,
+                    self.counting,
+                    zone,
+                    signer,
+                    self.abandon_keys,
+                    self.counting.later,
+                    self.links,
+                )
+            }
             _ if self.signer.is_some() || self.abandon_keys => {
                 let (zone, signer) = (self.time_zone.clone(), self.signer.clone());
                 StoredSettings::V3(self, self.counting, zone, signer, self.abandon_keys)
@@ -198,6 +292,22 @@ impl Record for ProposalSettings {
                 abandon_keys,
                 ..settings
             },
+            StoredSettings::V4(
+                settings,
+                counting,
+                time_zone,
+                signer,
+                abandon_keys,
+                later,
+                links,
+            ) => Self {
+                time_zone,
+                counting: CountingSettings { later, ..counting },
+                signer,
+                abandon_keys,
+                links,
+                ..settings
+            },
         })
     }
 }
@@ -212,6 +322,9 @@ impl ProposalSettings {
             return Ok(Self::default());
         };
         // Serde also reads a struct from an array, in which voters and other verifiers would not see the new settings.
+        if level.has_meetings() && settings.starts_with('{') {
+            return parse::<NewestSettingsInput>(settings).map(Self::from);
+        }
         if level.has_counting_settings() && settings.starts_with('{') {
             return parse::<SettingsInput>(settings).map(Self::from);
         }
@@ -232,6 +345,7 @@ impl ProposalSettings {
             counting: CountingSettings::default(),
             signer: None,
             abandon_keys: false,
+            links: ItemLinks::default(),
         })
     }
 }

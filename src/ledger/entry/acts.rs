@@ -29,6 +29,10 @@ pub use crate::deletions::{DeleteSpace, RecordExport, SetBallotRetention};
 pub use crate::documents::policies::InstallPolicy;
 pub use crate::look::host_names::SetHostName;
 pub use crate::look::{SetLogo, SetLook};
+pub use crate::meetings::statements::{
+    AcceptProxy, Attend, CallLast, CancelVote, DraftMinutes, EndMeeting, GiveNotice, GiveProxy,
+    OpenVote, PlanMeeting, RecordLot, SignMinutes,
+};
 pub use crate::people::agents::ReportStake;
 pub use crate::people::conduct::ResetReputations;
 pub use crate::people::custody::RefuseKey;
@@ -200,6 +204,20 @@ acts! {
     SetBallotRetention,
     RecordExport,
     DeleteSpace,
+
+    // Meetings.
+    PlanMeeting,
+    GiveNotice,
+    Attend,
+    GiveProxy,
+    AcceptProxy,
+    OpenVote,
+    CallLast,
+    CancelVote,
+    RecordLot,
+    EndMeeting,
+    DraftMinutes,
+    SignMinutes,
 }
 
 impl Act {

@@ -103,6 +103,7 @@ impl Ledger {
         if std::mem::take(&mut self.core.is_restored) {
             self.restart_objections(&mut tx, before)?;
             self.restart_holds(&mut tx);
+            self.cancel_votes_of_meetings(&mut tx)?;
             self.restart_deletions(&mut tx);
             self.suspend_joint_keys(&mut tx)?;
         }

@@ -105,6 +105,7 @@ impl Ledger {
         tx: &mut Transaction<'_>,
         no: ProposalNo,
     ) -> Result<(), ArchiveError> {
+        self.count_silent_attendees(tx, no)?;
         let Some((record, voting)) = self.agenda.voting(no) else {
             return Ok(());
         };
@@ -175,6 +176,7 @@ impl Ledger {
                 voting_digest: frozen.voting_digest,
                 earlier_ballots: record.earlier_ballots,
                 joint_key: frozen.joint_key,
+                meeting: frozen.meeting,
             };
             tx.put(key::round(no, record.round), &round);
         }

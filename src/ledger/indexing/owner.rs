@@ -28,6 +28,7 @@ impl RowOwner {
         Ok(match event {
             EventKind::ApprovalOverridden { agent, .. }
             | EventKind::KeyAdded { agent, .. }
+            | EventKind::MeetingCalled { by: agent, .. }
             | EventKind::KeyRequested { agent, .. } => Self::Agent(agent.clone()),
             EventKind::ErasureOrdered { erasure, .. } | EventKind::TextsErased { erasure, .. } => {
                 let order = ErasureRecord::read(archive, &key::number(erasure.0))?;
@@ -142,10 +143,14 @@ impl RowKey {
             | Table::PartUses
             | Table::TierWindows
             | Table::BallotRetention
+            | Table::MeetingRules
+            | Table::Meetings
+            | Table::MeetingLog
+            | Table::Attendance
             | Table::SpaceDeletions => Self::Space,
             Table::Spaces | Table::Looks => Self::SpaceId,
             Table::Agents | Table::AgentSummaries | Table::Invitations => Self::AgentId,
-            Table::VotesByVoter => Self::Voter,
+            Table::VotesByVoter | Table::MinutesTexts => Self::Voter,
             Table::Delegations => Self::InValue(OwnedValue::Delegation),
             Table::Overrides => Self::InValue(OwnedValue::Override),
             Table::Erasures => Self::InValue(OwnedValue::Erasure),
@@ -183,6 +188,7 @@ impl RowKey {
             | Table::SignersState
             | Table::SignerSlots
             | Table::InvalidShares
+            | Table::MeetingKeys
             | Table::Chores => Self::Shared,
         }
     }

@@ -351,6 +351,15 @@ impl Poll {
         self.counted_ballot(index).map(|(by, _)| by)
     }
 
+    /// Returns the weight of those of these electors for whom no ballot counts.
+    pub(crate) fn without_ballot(&self, electors: impl Iterator<Item = ElectorIndex>) -> Weight {
+        let mut weight = Weight::default();
+        for index in electors.filter(|index| self.counted_through(*index).is_none()) {
+            weigh(&mut weight, self.voting_rights.power(index), true);
+        }
+        weight
+    }
+
     /// Returns what an elector adds to the count.
     fn contribution(&self, index: ElectorIndex) -> Option<Contribution> {
         self.contribution_of(index, self.counted_ballot(index)?)

@@ -4,6 +4,7 @@
 use crate::rules::policy::Policy;
 use crate::tables::record::{FrozenTerms, ProposalRecord, Tally};
 use crate::types::choice::Choice;
+use crate::types::counting::Majority;
 use crate::types::kinds::{Method, Outcome, Tie};
 use crate::types::number::{Ppb, Ratio};
 
@@ -45,6 +46,8 @@ pub struct TallyRules<'a> {
     pub power_total: u128,
     /// The share of their power with which absent electors count as `against`.
     pub absent: Option<Ratio>,
+    /// The power of those who are present without a ballot. `None` unless `for` needs a share of all who are present.
+    pub silent: Option<u128>,
     /// The number of electors who must vote.
     pub quorum_required: u64,
     /// Whether the decision also needs the votes of most trusted agents.
@@ -76,6 +79,10 @@ impl FrozenTerms {
             electorate_size: self.electorate_size,
             power_total: self.power_total,
             absent: self.counting.absent,
+            silent: match (self.counting.later.majority, self.meeting) {
+                (Some(Majority::Present), Some(meeting)) => Some(meeting.silent.power),
+                _ => None,
+            },
             quorum_required: self.quorum_required,
             critical: self.critical,
             round,
@@ -284,7 +291,7 @@ impl Tally {
 
     /// The total voting power of which a side must reach the threshold.
     fn denominator(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> u128 {
-        let abstained = if rules.policy.counts_abstentions(rules.method) {
+        let abstained = if rules.policy.counts_abstentions(rules.method) || rules.silent.is_some() {
             self.power_of(Choice::Abstain)
         } else {
             0
@@ -292,6 +299,7 @@ impl Tally {
         self.power_of(Choice::For)
             .saturating_add(self.against(rules, opposed))
             .saturating_add(abstained)
+            .saturating_add(rules.silent.unwrap_or(0))
     }
 
     /// Returns true if `for` reaches the threshold, assuming that all electors in `opposed` also vote `against`.
@@ -426,41 +434,42 @@ mod tests {
     }
 
     proptest! {
-        #[test]
-        fn a_settled_tally_has_only_one_possible_outcome(
-            policy in policy(),
-            method in 0usize..3,
-            absent in proptest::option::of(1u64..=3),
-            cast in proptest::collection::vec((0usize..3, 1u64..4), 0..4),
-            left in proptest::collection::vec(1u64..4, 0..4),
-        ) {
-            let mut tally = Tally::default();
-            for (choice, power) in &cast {
-                tally.add(Choice::ALL[*choice], Ppb(*power));
-            }
-            let electorate_size = (cast.len() + left.len()) as u64;
-            let rules = TallyRules {
-                policy: &policy,
-                method: Method::ALL[method],
-                threshold: policy.threshold,
-                is_threshold_raised: false,
-                electorate_size,
-                power_total: tally.power_cast() + u128::from(left.iter().sum::<u64>()),
-                absent: absent.map(|thirds| Ratio::new(thirds, 3).unwrap()),
-                quorum_required: policy.quorum_of(electorate_size, None),
-                critical: false,
-                round: 1,
-                max_rounds: 1,
-            };
-            let outstanding = OutstandingVotes {
-                heads: left.len() as u64,
-                power: left.iter().map(|p| u128::from(*p)).sum(),
-                trusted: 0,
-            };
-            let left: Vec<_> = left.into_iter().map(Ppb).collect();
-            let mut seen = Vec::new();
-            reachable(tally, &rules, &left, &mut seen);
-            prop_assert_eq!(tally.is_settled(&rules, outstanding), seen.len() == 1, "{:?}", seen);
-        }
-    }
+           #[test]
+           fn a_settled_tally_has_only_one_possible_outcome(
+               policy in policy(),
+               method in 0usize..3,
+               absent in proptest::option::of(1u64..=3),
+               cast in proptest::collection::vec((0usize..3, 1u64..4), 0..4),
+               left in proptest::collection::vec(1u64..4, 0..4),
+           ) {
+               let mut tally = Tally::default();
+               for (choice, power) in &cast {
+                   tally.add(Choice::ALL[*choice], Ppb(*power));
+               }
+               let electorate_size = (cast.len() + left.len()) as u64;
+               let rules = TallyRules {
+                   policy: &policy,
+                   method: Method::ALL[method],
+    silent: Default::default(),
+                   threshold: policy.threshold,
+                   is_threshold_raised: false,
+                   electorate_size,
+                   power_total: tally.power_cast() + u128::from(left.iter().sum::<u64>()),
+                   absent: absent.map(|thirds| Ratio::new(thirds, 3).unwrap()),
+                   quorum_required: policy.quorum_of(electorate_size, None),
+                   critical: false,
+                   round: 1,
+                   max_rounds: 1,
+               };
+               let outstanding = OutstandingVotes {
+                   heads: left.len() as u64,
+                   power: left.iter().map(|p| u128::from(*p)).sum(),
+                   trusted: 0,
+               };
+               let left: Vec<_> = left.into_iter().map(Ppb).collect();
+               let mut seen = Vec::new();
+               reachable(tally, &rules, &left, &mut seen);
+               prop_assert_eq!(tally.is_settled(&rules, outstanding), seen.len() == 1, "{:?}", seen);
+           }
+       }
 }

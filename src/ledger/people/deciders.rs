@@ -451,7 +451,7 @@ impl Ledger {
         effect: Option<&Effect>,
     ) -> Result<bool, ArchiveError> {
         Ok(match effect {
-            None => false,
+            None | Some(Effect::MeetingRules(_)) => false,
             Some(Effect::Standing(id, _)) => {
                 let is_restricted = self.deciders.voting_min().is_some();
                 let is_decider = self

@@ -373,7 +373,7 @@ impl Ledger {
         effect: Option<&Effect>,
     ) -> Result<(), Refusal> {
         match effect {
-            None => Ok(()),
+            None | Some(Effect::MeetingRules(_)) => Ok(()),
             Some(Effect::Standing(id, _))
                 if self.spaces.space_of(id).is_some_and(|of| of.id == space.id) =>
             {
@@ -402,7 +402,7 @@ impl Ledger {
     }
 
     /// Refuses new members and proposals from the order to delete a space on.
-    fn check_is_open(&self, space: &SpaceRecord) -> Result<(), Refusal> {
+    pub(crate) fn check_is_open(&self, space: &SpaceRecord) -> Result<(), Refusal> {
         let order = self
             .erasures
             .open_for(&ErasureSubject::Space(space.id.clone()));

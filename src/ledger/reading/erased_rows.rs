@@ -112,6 +112,7 @@ fn add_agent(
     ranges: &mut Vec<RowRange>,
 ) -> Result<(), ArchiveError> {
     ranges.extend(OF_FOLLOW_UPS.map(|table| RowRange::under(table, &[])));
+    ranges.push(RowRange::under(Table::MinutesTexts, &key::voter(agent)));
     for row_key in rows_after(
         archive,
         Table::VotesByVoter,

@@ -32,6 +32,7 @@ mod rows;
 mod signers;
 mod signing;
 mod spaces;
+mod statements;
 mod stored_bytes;
 mod succession;
 mod timing;
@@ -83,6 +84,9 @@ pub use crate::decisions::demands::demands;
 pub use crate::decisions::tiers::{earlier_amount, tiers};
 pub use crate::entry::post_quantum::{key_lists, post_quantum_keys};
 pub use crate::look::records::{logo, look, space_of_host};
+pub use crate::meetings::tables::{
+    attendance, attendee, meeting, meeting_log, meeting_rules, meetings, minutes_text,
+};
 pub use crate::memory::state::spaces::{space_of, space_of_agent};
 pub use crate::secret::progress::{oldest_sealed_round, secret_progress, secret_votes};
 pub use crate::secret::tasks::{joint_keys, seat_tasks};
@@ -114,15 +118,15 @@ pub use governance::{
     effectiveness, policies, settings,
 };
 pub use history::{HISTORY_BALLOTS_MAX, health, history};
-pub use inclusion::{BallotVerifier, Inclusion, inclusion};
+pub use inclusion::{BallotVerifier, Inclusion, has_voted, inclusion};
 pub use invitations::{invitations, invitations_of};
 pub use live::LiveResults;
 pub use log::{AuditVerdict, audit, verify_audit};
 pub use panel::panel;
 pub use reasons::each_reason;
 pub use recount::{
-    KnownKeys, agent_key, begin_recount, continue_recount, decrypted, decryption, key_certificate,
-    named_key, recount, recount_next, retired_key,
+    KnownKeys, agent_key, begin_recount, complete_recount, continue_recount, decrypted, decryption,
+    key_certificate, named_key, recount, recount_next, retired_key,
 };
 pub use requests::answer;
 pub use rows::{Page, ROWS_SCANNED_MAX, ROWS_SEARCHED_MAX};
@@ -136,6 +140,7 @@ pub use signing::{
     verified_signing_shares,
 };
 pub use spaces::{SpaceNames, is_withheld, space, spaces, undecided};
+pub use statements::MeetingStatement;
 pub use stored_bytes::stored_bytes;
 pub use succession::{CommitteeProof, ProvenCommittee, accepted_tables, committee_proofs};
 pub use timing::{
@@ -207,6 +212,8 @@ pub struct ProposalView {
     pub counting: CountingSettings,
     /// The options that have won, and those that are tied. Both are empty until voting has ended.
     pub winners: Winners<OptionId>,
+    /// The options for a run-off, if a seat stays empty for lack of a majority.
+    pub run_off: Vec<OptionId>,
     pub deleted_ballots: Option<DeletedBallots>,
 }
 
@@ -260,7 +267,7 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
         Some(frozen) => (frozen.joint_key.is_some(), frozen.counting),
         None => (settings.is_secret(), settings.counting),
     };
-    let winners = winners(archive, &record)?;
+    let (winners, run_off) = winners(archive, &record)?;
     let deleted_ballots = match record.closed {
         Some(_) => deleted_ballots(archive, record.no)?,
         None => None,
@@ -277,26 +284,35 @@ fn with_tally(archive: &dyn Archive, record: ProposalRecord) -> Result<ProposalV
         is_secret,
         counting,
         winners,
+        run_off,
     })
 }
 
+/// Returns the winners, and the options for a run-off.
 fn winners(
     archive: &dyn Archive,
     record: &ProposalRecord,
-) -> Result<Winners<OptionId>, ArchiveError> {
+) -> Result<(Winners<OptionId>, Vec<OptionId>), ArchiveError> {
     let frozen = record.frozen.as_ref();
     let has_options = frozen.is_some_and(|frozen| !frozen.options.is_empty());
     let closed = record.closed.as_ref().filter(|closed| {
         has_options && matches!(closed.outcome, Outcome::Approved | Outcome::NoConsensus)
     });
     let Some(closed) = closed else {
-        return Ok(Winners::default());
+        return Ok(Default::default());
     };
     // Readers do not see this row while the answers are hidden.
     let Some(result) = archive.get(Table::Results, &key::number(closed.ordinal.0))? else {
-        return Ok(Winners::default());
+        return Ok(Default::default());
     };
-    let winners = FullResult::kept(result).winners(closed.winner.as_ref());
+    let result = FullResult::kept(result);
+    let run_off = match frozen.is_some_and(|frozen| frozen.counting.later.majority.is_some()) {
+        true => result.run_off(),
+        false => Ok(Vec::new()),
+    };
+    let winners = result
+        .winners(closed.winner.as_ref())
+        .and_then(|winners| Ok((winners, run_off?)));
     winners.map_err(|error| ArchiveError {
         reason: format!("the result of {}: {error}", record.no),
     })

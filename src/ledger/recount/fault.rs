@@ -4,6 +4,8 @@ use aegis_crypto::claims::AgentType;
 use aegis_crypto::secret::{CombineError, FalsePartialDecryption};
 use aegis_crypto::{JwsError, Kid};
 
+use crate::meetings::LogFault;
+use crate::refusals::meeting::MeetingFault;
 use crate::refusals::refusal::Refusal;
 use crate::secret::certificate::KeyCertificateError;
 use crate::types::ids::AgentId;
@@ -45,6 +47,11 @@ pub enum RecountError {
     /// No vote can open with this document and this policy.
     #[error("voting on this document cannot open under these terms")]
     Opening(#[source] Refusal),
+    /// The vote breaks the rules of its meeting.
+    #[error("the vote does not follow the rules of its meeting")]
+    Meeting(#[source] MeetingFault),
+    #[error(transparent)]
+    MeetingLog(#[from] LogFault),
     /// A ballot is invalid.
     #[error("ballot {number} does not count")]
     Ballot {

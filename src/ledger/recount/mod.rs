@@ -15,6 +15,7 @@
 
 mod elector_ids;
 mod fault;
+mod meeting;
 mod recounted;
 mod secret;
 mod terms;
@@ -40,6 +41,7 @@ use crate::types::choice::Marks;
 use crate::types::ids::{AgentId, LedgerTime, ProposalNo};
 
 use elector_ids::ElectorIds;
+use meeting::MeetingEvidence;
 use secret::EncryptedCount;
 
 pub use fault::{BallotFault, DecryptionFault, RecountError};
@@ -76,6 +78,7 @@ pub struct Recount {
     encrypted: Option<EncryptedCount>,
     ballots: Frontier,
     departures: Vec<Departure>,
+    meeting: Option<MeetingEvidence>,
     /// The stored number of the last counted ballot.
     pub(crate) stored_through: u64,
     signatures: Signatures,
@@ -112,6 +115,7 @@ impl Recount {
             ranks: BTreeMap::new(),
             ballots: Frontier::default(),
             departures: Vec::new(),
+            meeting: None,
             signatures: Signatures::default(),
         })
     }
@@ -222,7 +226,7 @@ impl Recount {
                 Err(BallotFault::SecondBallot { voter: voter() })
             }
             None if !frozen.is_standing()
-                && closed_at <= frozen.deadline.plus_ms(INCLUSION_GRACE_MS) =>
+                && closed_at <= frozen.ends().plus_ms(INCLUSION_GRACE_MS) =>
             {
                 Err(BallotFault::NotAwaited { voter: voter() })
             }
@@ -337,6 +341,7 @@ impl Recount {
             .apply_departures(frozen, &self.departures, |id| self.electors.index_of(id));
         let counted = count_poll(&self.poll, frozen, round);
         Recounted {
+            meeting_fault: self.check_meeting().err(),
             counted: counted.with_departures(&self.poll, frozen, &self.departures),
             is_settled: frozen.options.is_empty()
                 && frozen.joint_key.is_none()

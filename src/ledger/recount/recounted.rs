@@ -29,6 +29,8 @@ pub struct Recounted {
     pub(super) sums: Option<Ciphertexts>,
     /// The statement about the closing that sealed the round, if the ballots were decrypted.
     pub(super) sealed: Option<Box<Statement>>,
+    /// The first contradiction between the terms and the log of their meeting.
+    pub(super) meeting_fault: Option<RecountError>,
     pub terms: RecountTerms,
 }
 
@@ -37,6 +39,8 @@ pub struct Recounted {
 pub enum Timing {
     /// The deadline had passed, and also the time for ballots that were signed before it.
     Deadline,
+    /// Like `Deadline`, for the end of a last call in a meeting.
+    LastCall,
     /// All electors had voted.
     AllVoted,
     /// No further ballot could change the outcome.
@@ -114,7 +118,7 @@ impl Recounted {
     /// Returns [`RecountError::Statement`] if the round could not have closed then.
     pub fn timing(&self, statement: &Statement) -> Result<Timing, RecountError> {
         let frozen = &self.terms.frozen;
-        let last = frozen.deadline.plus_ms(INCLUSION_GRACE_MS);
+        let last = frozen.ends().plus_ms(INCLUSION_GRACE_MS);
         if self.is_by_hand(statement) {
             return Ok(Timing::ByHand);
         }
@@ -122,7 +126,9 @@ impl Recounted {
         let statement = self.sealed.as_deref().unwrap_or(statement);
         let tally_closes = frozen.policy.tally_closes && frozen.joint_key.is_none();
         if statement.closed_at > last {
-            return Ok(Timing::Deadline);
+            return Ok(frozen
+                .last_call()
+                .map_or(Timing::Deadline, |_| Timing::LastCall));
         }
         let closes_early = frozen.policy.early_close != EarlyClose::Never;
         let is_contestable = statement.outcome != Outcome::Contested || frozen.last_counts();
@@ -158,6 +164,14 @@ impl Recounted {
     /// # Errors
     /// Returns [`RecountError::Statement`] with the first field that differs.
     pub fn check(&self, statement: &Statement) -> Result<(), RecountError> {
+        // A cancellation decides nothing, and it ends the votes of a meeting that the committee cannot check.
+        if let Some(fault) = self
+            .meeting_fault
+            .clone()
+            .filter(|_| statement.outcome != Outcome::Cancelled)
+        {
+            return Err(fault);
+        }
         let terms = &self.terms;
         let frozen = &terms.frozen;
         let voting = statement.voting.as_ref();

@@ -35,6 +35,11 @@ pub(super) fn check(
                 known_tally_version(frozen),
             ),
             (
+                "presence of a meeting",
+                frozen.meeting.is_some().to_string(),
+                frozen.counting.later.meeting.is_some().to_string(),
+            ),
+            (
                 "round_of_series",
                 series.to_string(),
                 series.clamp(1, round.max(1)).to_string(),
@@ -69,7 +74,11 @@ pub(super) fn check(
     )
 }
 
-fn terms_differ(field: &'static str, stated: String, recomputed: String) -> RecountError {
+pub(super) fn terms_differ(
+    field: &'static str,
+    stated: String,
+    recomputed: String,
+) -> RecountError {
     RecountError::Terms {
         field,
         stated,
@@ -83,8 +92,8 @@ fn known_tally_version(frozen: &FrozenTerms) -> String {
     if version > TALLY_VERSION_MAX {
         return format!("at most {TALLY_VERSION_MAX}: this needs a newer aegis");
     }
-    let (is_secret, has_settings) = (frozen.joint_key.is_some(), !frozen.counting.is_default());
-    let known = Level::of_tally(version).tally_version_of(is_secret, has_settings);
+    let known =
+        Level::of_tally(version).tally_version_of(frozen.joint_key.is_some(), &frozen.counting);
     known.to_string()
 }
 
@@ -200,10 +209,11 @@ impl Recount {
         })
     }
 
-    /// If the document contains a fixed deadline, only the first round shows when voting opened.
+    /// If the document contains a fixed deadline, only the first round shows when voting opened. A meeting's log shows it
+    /// for every round.
     fn check_deadline(&self, document: &Document) -> Result<(), RecountError> {
         let frozen = &self.terms.frozen;
-        if self.terms.round > 1 && document.deadline.is_absolute() {
+        if frozen.meeting.is_some() || (self.terms.round > 1 && document.deadline.is_absolute()) {
             return Ok(());
         }
         let (opened_at, rounds) = (frozen.opened_at, frozen.max_rounds);

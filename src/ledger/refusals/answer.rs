@@ -129,6 +129,8 @@ pub enum Receipt<R = Refusal> {
         /// The time from which on the texts are erased.
         due: LedgerTime,
     },
+    /// A meeting with this id was planned.
+    MeetingPlanned(Digest),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -179,6 +181,7 @@ impl<R> Receipt<R> {
             Self::Stepped { proposal, status } => Receipt::Stepped { proposal, status },
             Self::Cast(ballots) => Receipt::Cast(each(ballots, to)),
             Self::ErasureOrdered { erasure, due } => Receipt::ErasureOrdered { erasure, due },
+            Self::MeetingPlanned(id) => Receipt::MeetingPlanned(id),
         }
     }
 }

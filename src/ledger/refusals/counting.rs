@@ -43,4 +43,14 @@ pub enum CountingFault {
     LowerThreshold { least: Ratio, asked: Ratio },
     #[error("at most {limit} of the options, not {found}")]
     TooManyChoices { limit: u32, found: usize },
+    #[error("among votes on options, only `plurality` and `approval` can ask for a majority")]
+    MajorityOfMethod,
+    #[error("a vote for or against needs its threshold already; `absolute` is for elections")]
+    MajorityOfSides,
+    #[error("only a vote in a meeting can need a majority of those present")]
+    PresentOutsideMeeting,
+    #[error("`absent` counts those without a ballot already; leave one of the two out")]
+    PresentAndAbsent,
+    #[error("it needs an election that has an option with the id `none`")]
+    NoneMissing,
 }

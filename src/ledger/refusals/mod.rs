@@ -7,6 +7,7 @@ pub(crate) mod deletion;
 pub(crate) mod federation;
 pub(crate) mod format;
 pub(crate) mod invitation;
+pub(crate) mod meeting;
 pub(crate) mod moment;
 pub(crate) mod reason;
 pub(crate) mod refusal;

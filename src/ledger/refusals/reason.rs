@@ -26,6 +26,7 @@ use crate::refusals::counting::CountingFault;
 use crate::refusals::deletion::DeletionFault;
 use crate::refusals::format::FormatFault;
 use crate::refusals::invitation::InvitationFault;
+use crate::refusals::meeting::MeetingFault;
 use crate::refusals::signer::SignerFault;
 use crate::refusals::standing::StandingFault;
 use crate::refusals::tier::TierFault;
@@ -771,11 +772,19 @@ pub enum Reason {
     UnsignedRequest(Name),
     #[error("{0}")]
     Deletion(Box<DeletionFault>),
+    #[error("{0}")]
+    Meeting(Box<MeetingFault>),
 }
 
 impl From<DeletionFault> for Reason {
     fn from(fault: DeletionFault) -> Self {
         Self::Deletion(Box::new(fault))
+    }
+}
+
+impl From<MeetingFault> for Reason {
+    fn from(fault: MeetingFault) -> Self {
+        Self::Meeting(Box::new(fault))
     }
 }
 

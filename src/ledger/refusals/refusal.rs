@@ -13,6 +13,7 @@ use std::fmt;
 use aegis_crypto::{JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
+use crate::refusals::meeting::MeetingFault;
 use crate::refusals::reason::{OtherKey, Reason};
 use crate::refusals::tier::TierFault;
 use crate::types::ids::{
@@ -622,5 +623,23 @@ impl<T> Refused<T> {
             | Self::NonceInUse { .. }
             | Self::BadCertificate { .. } => RefusalKind::Unprocessable,
         }
+    }
+}
+
+impl MeetingFault {
+    /// Returns the refusal of a command by `who`.
+    pub(crate) fn refuse(self, who: &impl ToString) -> Refusal {
+        match self {
+            Self::TakePart | Self::Call | Self::Preside | Self::KeepMinutes => Refusal::Forbidden {
+                who: who.to_string(),
+                action: self.into(),
+            },
+            Self::Unknown => Refusal::invalid("meeting", self),
+            fault => fault.violation(),
+        }
+    }
+
+    pub(crate) fn violation(self) -> Refusal {
+        Refusal::violation("meeting", self.into())
     }
 }

@@ -1,6 +1,7 @@
 //! Policies, and the ethical rules that every proposal has to respect.
 
 pub(crate) mod ethics;
+pub(crate) mod meeting;
 pub(crate) mod policy;
 pub(crate) mod secret;
 pub(crate) mod tiers;

@@ -14,6 +14,7 @@ mod effect;
 mod event;
 mod joint_key;
 pub mod key;
+mod meeting;
 mod proposal;
 mod setting;
 mod signer;
@@ -52,6 +53,7 @@ pub use joint_key::{
     EncryptedSum, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord,
     PreviousShares, WaitingRound,
 };
+pub use meeting::{LastCall, MeetingTerms};
 pub(crate) use proposal::ElectorIndex;
 pub use proposal::{
     AuthorSignature, ClosedVoting, Elector, ElectorateRecord, FrozenTerms, GivenKeyBallots,

@@ -245,6 +245,20 @@ tables! {
     DeletedBallots = 87, "deleted_ballots", Seven, texts: None, answers: None, person: None;
     /// The numbers of the orders to delete spaces, by space. Withdrawn orders have no row.
     SpaceDeletions = 88, "deletions_of_spaces", Seven, texts: None, answers: None, person: None;
+    /// The rules for meetings, by space.
+    MeetingRules = 89, "rules_for_meetings", Seven, texts: None, answers: None, person: None;
+    /// Meetings by space, start and id.
+    Meetings = 90, "meetings", Seven,
+        texts: Kept("verifiers need the notice"), answers: None, person: Omitted("in the minutes of the meeting");
+    /// The keys in [`Self::Meetings`], by the meeting's id.
+    MeetingKeys = 91, "keys_of_meetings", Seven, texts: None, answers: None, person: None;
+    /// The logs of meetings, by the meeting's key and the entry's number.
+    MeetingLog = 92, "logs_of_meetings", Seven,
+        texts: Kept("verifiers need the notice"), answers: None, person: Omitted("in the minutes of the meeting");
+    /// Attendance and proxies, by the meeting's key and member.
+    Attendance = 93, "attendance", Seven, texts: None, answers: None, person: Omitted("in the minutes of the meeting");
+    /// Notes, reasons for cancellations and the salts of names, by member, meeting and subject.
+    MinutesTexts = 94, "texts_of_minutes", Seven, texts: Erased, answers: None, person: Omitted("in the minutes of the meeting");
 }
 
 impl Table {

@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_ledger::*;
 use aegis_testkit::samples::{sample, status_for};
 use aegis_testkit::scene::*;
+use aegis_testkit::scene_meeting::{CHAIR, SECRETARY};
 
 /// The result of an operation for each of [`CALLERS`].
 type CallerResults = [&'static str; CALLERS.len()];
@@ -21,6 +22,8 @@ fn happened(home: SpaceNo, place: SpaceNo) -> BTreeMap<&'static str, CallerResul
                 Some(status) => Scene::new(place).at(status),
                 None => Scene::new(place),
             });
+        let mut scene = scene.again();
+        scene.hold_meeting_until(declared.kind);
         let row = CALLERS.map(|(who, _)| {
             let mut scene = scene.again();
             let call = sample(&scene, declared.kind);
@@ -31,6 +34,12 @@ fn happened(home: SpaceNo, place: SpaceNo) -> BTreeMap<&'static str, CallerResul
                 "policy_violation" if declared.kind == "revoke_request" => DONE,
                 // Its spaces have operators.
                 "invalid_field" if declared.kind == "delete_space" => DONE,
+                // Only one member was given the proxy, and the chair has recorded the lot already.
+                "policy_violation"
+                    if home == place && ["accept_proxy", "record_lot"].contains(&declared.kind) =>
+                {
+                    DONE
+                }
                 code => code,
             }
         });
@@ -70,7 +79,10 @@ fn is_declared(declared: &OperationSpec, who: TestCaller) -> bool {
         AuthorizedGroup::Registrar => {
             return matches!(who, TestCaller::Registrar | TestCaller::Administrator);
         }
-        AuthorizedGroup::Delegator => return takes_part,
+        AuthorizedGroup::Manager => (&[MANAGER, OWNER], false),
+        AuthorizedGroup::Chair => (&[CHAIR], false),
+        AuthorizedGroup::Officer => (&[CHAIR, SECRETARY], false),
+        AuthorizedGroup::Delegator | AuthorizedGroup::Member => return takes_part,
         AuthorizedGroup::Proposer => return takes_part || who == TestCaller::Administrator,
         AuthorizedGroup::RegistrarOrAgent | AuthorizedGroup::PresentKey
             if who == TestCaller::Registrar =>
@@ -140,6 +152,8 @@ fn permissions_equal_the_table_in_the_manual() {
         let by = match declared.by {
             // None of the callers is a decider.
             AuthorizedGroup::Decider => "decider".to_owned(),
+            AuthorizedGroup::Chair => "chair, deputy".to_owned(),
+            AuthorizedGroup::Officer => "chair, deputy, secretary".to_owned(),
             _ => done_for(here),
         };
         let cells = [by, listed(refused), listed(may.map(|at| there[*at]))];

@@ -448,6 +448,7 @@ fn the_encoding_of_the_settings_has_not_changed() {
         threshold: Some(Ratio::new(4, 5).unwrap()),
         absent: Some(Ratio::new(1, 10).unwrap()),
         hold_s: Some(60),
+        ..CountingSettings::default()
     };
     let settings = |counting| ProposalSettings {
         counting,

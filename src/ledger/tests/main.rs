@@ -49,6 +49,7 @@ mod live;
 mod looks;
 mod lying_leaders;
 mod lying_seats;
+mod meetings;
 mod methods;
 mod naive;
 mod names;

@@ -21,7 +21,8 @@ use crate::seats::{SEAT_KEYS, SeatWorld as _, Seats, seat_key, signed_step};
 
 const VOTERS: u32 = 6;
 const SIDES: [&str; 3] = ["for", "against", "abstain"];
-const HISTORIES: u64 = 24;
+/// `make soak` plays more.
+const HISTORIES: u64 = 8;
 const EVENTS: usize = 150;
 
 /// One version of the log.
@@ -401,7 +402,9 @@ impl Simulation {
 fn only_certified_sums_are_decrypted_and_every_vote_ends() {
     let chosen = chosen_seed();
     let (mut decided, mut repeated) = (0, 0);
-    for seed in chosen.map_or(0..HISTORIES, |seed| seed..seed + 1) {
+    let histories =
+        std::env::var("AEGIS_SIM_SEEDS").map_or(HISTORIES, |number| number.parse().unwrap());
+    for seed in chosen.map_or(0..histories, |seed| seed..seed + 1) {
         let (seats, liars) = if seed % 8 < 6 { (4, 1) } else { (7, 2) };
         let history = std::panic::catch_unwind(|| {
             let mut simulation = Simulation::new(seed, seats, liars);
@@ -415,7 +418,7 @@ fn only_certified_sums_are_decrypted_and_every_vote_ends() {
         (decided, repeated) = (decided + history.0, repeated + history.1);
     }
     assert!(
-        chosen.is_some() || decided >= 20,
+        chosen.is_some() || decided >= 6,
         "only {decided} votes were decided"
     );
     assert!(

@@ -94,6 +94,7 @@ fn a_low_turnout_needs_a_larger_majority() {
             ..Tally::default()
         };
         let rules = TallyRules {
+            silent: Default::default(),
             policy: &policy,
             method: Method::SimpleMajority,
             threshold: policy.threshold,

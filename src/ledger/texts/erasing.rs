@@ -185,6 +185,9 @@ impl Ledger {
                 }
             }
             ErasureStage::Reports => erase_report(tx, proposal_of(row_key), agent)?,
+            ErasureStage::Document if agent.is_some() => {
+                tx.erase_minutes_text(row_key, order.at)?
+            }
             ErasureStage::Document => {
                 let no = proposal_of(row_key);
                 is_complete = (progress.is_repeated || self.is_decided(tx, no)?)
@@ -357,6 +360,9 @@ fn rows_of(subject: &ErasureSubject, stage: ErasureStage) -> (Option<Table>, Vec
         (ErasureStage::Appeals, _) => (Some(Table::Appeals), prefix),
         (ErasureStage::Reports, _) => (Some(Table::Effectiveness), prefix),
         (ErasureStage::Document, ErasureSubject::Proposal(_)) => (Some(Table::Documents), prefix),
+        (ErasureStage::Document, ErasureSubject::Agent(id, None)) => {
+            (Some(Table::MinutesTexts), key::voter(id))
+        }
         (ErasureStage::Document, _) => (None, prefix),
         (ErasureStage::SearchOfOverrides | ErasureStage::Overrides, _) => {
             (Some(Table::Overrides), prefix)

@@ -3,6 +3,7 @@
 //! They are part of the document, so every ballot signs them. Released verifiers do not know them, so a vote with any of
 //! them has a tally version of its own.
 
+use aegis_crypto::Digest;
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value};
 
@@ -30,6 +31,40 @@ impl TieRule {
     }
 }
 
+/// The id of the option "none of these".
+pub const NONE_OPTION: &str = "none";
+
+/// The voters of whom a winner needs a majority.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Majority {
+    /// Those who have voted for an option.
+    Absolute,
+    /// All who were present or represented when a meeting opened the vote, and all who have voted.
+    Present,
+}
+
+impl Majority {
+    /// The name in JSON.
+    #[must_use]
+    pub const fn as_str(self) -> &'static str {
+        match self {
+            Self::Absolute => "absolute",
+            Self::Present => "present",
+        }
+    }
+}
+
+/// The counting settings of level 7.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct LaterCounting {
+    /// The id of the meeting in which the vote takes place.
+    pub meeting: Option<Digest>,
+    pub majority: Option<Majority>,
+    /// Whether seats stay empty once the option [`NONE_OPTION`] wins one.
+    pub none_of_these: bool,
+}
+
 /// How the ballots of a proposal are counted. In JSON, these are fields of `metadata.aegis`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CountingSettings {
@@ -46,6 +81,8 @@ pub struct CountingSettings {
     pub absent: Option<Ratio>,
     /// The time for which a standing vote must be passing, in seconds.
     pub hold_s: Option<u64>,
+    #[serde(skip)]
+    pub later: LaterCounting,
 }
 
 impl Default for CountingSettings {
@@ -58,6 +95,7 @@ impl Default for CountingSettings {
             threshold: None,
             absent: None,
             hold_s: None,
+            later: LaterCounting::default(),
         }
     }
 }
@@ -88,6 +126,15 @@ impl CountingSettings {
             ("threshold", self.threshold.map(text)),
             ("absent", self.absent.map(text)),
             ("hold_s", self.hold_s.map(Value::from)),
+            (
+                "meeting",
+                self.later.meeting.map(|id| id.to_string().into()),
+            ),
+            ("majority", self.later.majority.map(|it| it.as_str().into())),
+            (
+                "none_of_these",
+                self.later.none_of_these.then_some(Value::Bool(true)),
+            ),
         ];
         let fields = fields.into_iter();
         fields.filter_map(|(name, value)| Some((name, value?)))

@@ -73,6 +73,7 @@ impl EventKind {
             | Self::ErasureOrdered { .. }
             | Self::KeyAdded { .. }
             | Self::KeyRequested { .. }
+            | Self::MeetingCalled { .. }
             | Self::TextsErased { .. } => return None,
             Self::VoteCast { vote, .. } => vote.proposal,
             Self::ProposalCreated { proposal, .. }
@@ -167,4 +168,6 @@ pub enum EventKind {
     KeyRequested { agent: AgentId, by: AgentId },
     /// The seats have finished a threshold signature.
     SignatureMade { proposal: ProposalNo, signer: Name },
+    /// A manager gave notice of a meeting.
+    MeetingCalled { meeting: Digest, by: AgentId },
 }

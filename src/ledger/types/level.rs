@@ -140,6 +140,7 @@
 //! | a list of one space | reads the rows of all spaces | uses an index |
 //! | a large electorate | is stored for each proposal | shares its parts with those of other proposals |
 //! | ballots and audit entries in the files and in snapshots | are compressed with LZ4 | are compressed with zstd |
+//! | meetings; absolute majorities and "none of these" in elections | not available | available |
 
 use std::fmt;
 
@@ -148,6 +149,7 @@ use aegis_crypto::{Jws, JwsError};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 
+use crate::types::counting::{CountingSettings, LaterCounting};
 use crate::types::number::{NumberError, Ppb};
 
 /// The maximum number of electors that a proposal may have.
@@ -164,12 +166,20 @@ pub const SECRET_TALLY_VERSION: u32 = 3;
 pub const SETTINGS_TALLY_VERSION: u32 = 4;
 /// The version of the counting rules for secret votes with counting settings.
 pub const SECRET_SETTINGS_TALLY_VERSION: u32 = 5;
+/// The version of the counting rules for votes with counting settings of level 7, such as those of a meeting.
+pub const MEETING_TALLY_VERSION: u32 = 8;
+/// Like [`MEETING_TALLY_VERSION`], for secret votes.
+pub const SECRET_MEETING_TALLY_VERSION: u32 = 10;
 
 /// Each pair has the version of the counting rules with which a round opens, and the one that its result has if
 /// [departures](crate::Departure) have changed the count. Released verifiers know only the first.
-const DEPARTURE_TALLY_VERSIONS: [(u32, u32); 2] = [(2, 6), (SETTINGS_TALLY_VERSION, 7)];
+const DEPARTURE_TALLY_VERSIONS: [(u32, u32); 3] = [
+    (2, 6),
+    (SETTINGS_TALLY_VERSION, 7),
+    (MEETING_TALLY_VERSION, 9),
+];
 /// The highest version of the counting rules that this binary knows.
-pub(crate) const TALLY_VERSION_MAX: u32 = 7;
+pub(crate) const TALLY_VERSION_MAX: u32 = 10;
 
 /// Returns the version of the counting rules with which a round has opened whose result has this version.
 #[must_use]
@@ -256,8 +266,10 @@ impl Level {
     }
 
     /// Like [`Self::tally_version`], for a vote that can be secret or have counting settings.
-    pub(crate) const fn tally_version_of(self, is_secret: bool, has_settings: bool) -> u32 {
-        match (is_secret, has_settings) {
+    pub fn tally_version_of(self, is_secret: bool, counting: &CountingSettings) -> u32 {
+        match (is_secret, !counting.is_default()) {
+            (false, _) if counting.later != LaterCounting::default() => MEETING_TALLY_VERSION,
+            (true, _) if counting.later != LaterCounting::default() => SECRET_MEETING_TALLY_VERSION,
             (false, false) => self.tally_version(),
             (true, false) => SECRET_TALLY_VERSION,
             (false, true) => SETTINGS_TALLY_VERSION,
@@ -666,6 +678,12 @@ impl Level {
 
     /// Returns true if the ledger keeps an index by space.
     pub(crate) fn indexes_spaces(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if spaces can hold meetings, and elections can need a majority.
+    #[must_use]
+    pub fn has_meetings(self) -> bool {
         self >= Self::Seven
     }
 

@@ -152,7 +152,7 @@ pub enum Cause {
     Report,
     /// The round opened while the cluster's clocks were ahead, or before there was a committee, and is repeated.
     HeldAnew,
-    /// The committee certifies that the closing of an approval omits ballots.
+    /// The committee certifies that the closing of an approval omits ballots, or a meeting cannot repeat a contested vote.
     Doubt,
     /// Too few approvals are still valid, because approvers have left or revoked their keys.
     Lapse,
@@ -193,7 +193,9 @@ impl Cause {
             Self::HeldAnew => {
                 "the vote is repeated, because it began while clocks were wrong or before there was a committee"
             }
-            Self::Doubt => "answers to a request for approval were missing from the count",
+            Self::Doubt => {
+                "ballots were missing from the count of an approval, or of a vote whose meeting is over"
+            }
             Self::Lapse => "too many approvers have left or revoked their keys",
             Self::Withdrawal => {
                 "an approval or a request to a signer is cancelled before it is used (`cancel`)"
@@ -248,6 +250,8 @@ pub const TRANSITIONS: &[Transition] = &[
     step(Status::Approved, Cause::Withdrawal, Status::Cancelled),
     step(Status::Appealed, Cause::Withdrawal, Status::Cancelled),
     step(Status::Rejected, Cause::Doubt, Status::Cancelled),
+    step(Status::NoQuorum, Cause::Doubt, Status::Cancelled),
+    step(Status::NoConsensus, Cause::Doubt, Status::Cancelled),
     step(Status::Approved, Cause::Appeal, Status::Appealed),
     step(Status::Approved, Cause::Unappealed, Status::Implementation),
     step(Status::Approved, Cause::Execution, Status::Executed),

@@ -113,6 +113,13 @@ pub enum AuthorizedGroup {
     /// An owner of the space; in `default`, administrators as long as it has no owner.
     Owner,
     Registrar,
+    /// An agent who can vote in its space. Meetings check this group and the following ones themselves.
+    Member,
+    Manager,
+    /// The chair or the deputy of a meeting.
+    Chair,
+    /// The chair, the deputy or the secretary of a meeting.
+    Officer,
 }
 
 impl fmt::Display for AuthorizedGroup {
@@ -137,6 +144,10 @@ impl fmt::Display for AuthorizedGroup {
             Self::Operator => "an operator or an administrator",
             Self::Decider => "one of those who decide for the cluster",
             Self::Itself => "the agent itself",
+            Self::Member => "a member who can vote",
+            Self::Manager => "a manager or an owner of the space",
+            Self::Chair => "the chair or the deputy of the meeting",
+            Self::Officer => "the chair, the deputy or the secretary of the meeting",
             Self::Registrar => "the registrar or an administrator",
             Self::Owner => {
                 "an owner of the space, or in `default` an administrator as long as nobody owns it"

@@ -56,6 +56,9 @@ impl Writes {
 
     pub(super) async fn submit(&self, entry: Entry) -> Result<Answer, SubmitError> {
         self.check_can_write()?;
+        if let Some(forwarder) = &self.forwarder {
+            forwarder.forward_statement(&entry.command);
+        }
         self.replicate(entry.encode().into()).await
     }
 

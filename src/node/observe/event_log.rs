@@ -65,6 +65,9 @@ pub(crate) fn log_event(event: &Event) {
         EventKind::KeyRequested { agent, by } => tracing::info!(
             target: EVENTS, event = "KEY_REQUESTED", principal = %by, agent = %agent, index
         ),
+        EventKind::MeetingCalled { meeting, by } => tracing::info!(
+            target: EVENTS, event = "MEETING_CALLED", principal = %by, meeting = %meeting, index
+        ),
         EventKind::ErasureOrdered { erasure, due } => tracing::info!(
             target: EVENTS, event = "ERASURE_ORDERED", principal = "system",
             erasure = %erasure, due = due.rfc3339(), index

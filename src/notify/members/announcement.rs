@@ -74,6 +74,8 @@ impl AnnouncementPlan {
         }
         let opened_at = state.voting_opened_at.map(Time::timestamp)?;
         let (current, until) = match vote.until(now).filter(|_| vote.0.takes_ballots()) {
+            // The notice has told the members when this vote takes place.
+            Some(until) if state.in_meeting.is_some_and(|it| it.is_noticed) => (None, until),
             Some(until) => match vote.remind_at(until, before) {
                 remind_at if now < remind_at => {
                     let at = opened_at;

@@ -3,9 +3,11 @@
 //! A mail to an address that is not confirmed contains nothing that an owner or a member has chosen, not even a name.
 //! Mails about votes contain the title, but no description, ballot or count.
 
+use aegis_answers::meetings::MeetingAnswer;
 use aegis_answers::plain;
 use aegis_crypto::{Digest, Hasher};
-use aegis_explain::{ElectionOutcome, outcome_text, sentence};
+use aegis_explain::meeting::meeting_rules;
+use aegis_explain::{ElectionOutcome, outcome_text, sentence, time};
 use aegis_ledger::{AgentId, Method, Outcome};
 use aegis_mailing::{MailAddress, MailLinks, MailPurpose, MailWarning, QueuedMail};
 use lettre::Message;
@@ -111,6 +113,48 @@ impl LetterWriter {
             text: format!("{}{link}", news.sentence()),
             unsubscribe: self.links.unsubscribe(&news.recipient, to),
             occasion: news.occasion(),
+        }
+    }
+
+    pub(super) fn about_meeting(
+        &self,
+        meeting: &MeetingAnswer,
+        group: &str,
+        member: &AgentId,
+        to: &MailAddress,
+    ) -> MemberLetter {
+        let (group, title) = (plain(group), short_title(&meeting.title));
+        let texts = meeting
+            .notice
+            .iter()
+            .flat_map(|notice| &notice.agenda)
+            .map(|line| plain(line));
+        let votes = meeting
+            .items
+            .iter()
+            .filter(|item| item.is_noticed && item.amends.is_none());
+        let agenda = texts.chain(votes.map(|item| format!("Vote: {}", plain(&item.title))));
+        let agenda: String = agenda.map(|line| format!("    - {line}\n")).collect();
+        let start = time::local(meeting.starts_at.timestamp());
+        let (place, rules) = (
+            plain(&meeting.place),
+            meeting_rules(&meeting.rules.rules()).join("\n"),
+        );
+        let page = self
+            .cluster
+            .page(&format!("meetings/{}", meeting.meeting_id));
+        let link = page.map_or_else(String::new, |page| {
+            format!("\n\nRead the proposals, or give a proxy: {page}")
+        });
+        MemberLetter {
+            member: member.clone(),
+            to: to.clone(),
+            subject: format!("[{group}] Meeting: {title}"),
+            text: format!(
+                "You are called to a meeting of {group}:\n\n    {title}\n    {start}\n    {place}\n\nAgenda:\n{agenda}\n{rules}{link}"
+            ),
+            unsubscribe: self.links.unsubscribe(member, to),
+            occasion: format!("{} notice", meeting.meeting_id),
         }
     }
 

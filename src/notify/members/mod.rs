@@ -197,6 +197,11 @@ impl MemberNotifier {
                 self.announcer.record_result(client, &id, &outcome).await?;
                 return Ok(Some(id));
             }
+            Ok(EventDetails::MeetingCalled { meeting_id, .. }) => {
+                let id = meeting_id.to_string();
+                self.records.journal(&id, votes::NOTICE)?;
+                return Ok(Some(id));
+            }
             Ok(EventDetails::KeyAdded { agent_id, .. }) => (agent_id, MailWarning::KeyAdded),
             Ok(EventDetails::KeyRequested { agent_id, .. }) => {
                 (agent_id, MailWarning::KeyRequested)

@@ -1,8 +1,10 @@
 //! Tells the members of a space that a vote is open, that their vote is missing, and how it has ended. Tells the author
 //! that a report is due.
 
+use aegis_answers::meetings::{MeetingAnswer, MeetingStatus};
 use aegis_answers::{Extensible, Time, looks};
 use aegis_client::{Client, ClientError, until_answered};
+use aegis_crypto::Digest;
 use aegis_ledger::{AgentId, Outcome, SpaceId, Standing};
 use aegis_mailing::{MailFolder, SpaceMail};
 use jiff::{SignedDuration, Timestamp};
@@ -21,7 +23,62 @@ pub(super) struct VoteAnnouncer {
     pub(super) before: SignedDuration,
 }
 
+/// The name of the announcement of a meeting.
+pub(super) const NOTICE: &str = "notice";
+
+/// The subject of a mail to all members.
+#[derive(Clone, Copy)]
+enum News<'n> {
+    Vote(&'n RemindedVote, &'n Announcement),
+    Meeting(&'n MeetingAnswer),
+}
+
+impl News<'_> {
+    /// Returns the id of the vote or the meeting, and the name of the announcement.
+    fn names(self) -> (String, String) {
+        match self {
+            Self::Vote(vote, announcement) => {
+                (vote.0.proposal_id.to_string(), announcement.name(vote))
+            }
+            Self::Meeting(meeting) => (meeting.meeting_id.to_string(), NOTICE.to_owned()),
+        }
+    }
+
+    fn is_for(self, member: &AgentId) -> bool {
+        !matches!(self, Self::Vote(vote, announcement) if !announcement.is_for(vote, member))
+    }
+
+    /// A notice is news until its meeting starts.
+    fn is_news_since(self, confirmed_at: i64) -> bool {
+        !matches!(self, Self::Vote(_, announcement) if !announcement.is_news_since(confirmed_at))
+    }
+}
+
 impl VoteAnnouncer {
+    /// Sends the notice of a meeting that is still to come. Returns the time of the next turn.
+    async fn call_members(
+        &self,
+        client: &Client,
+        id: Digest,
+        post: &mut Post,
+    ) -> Result<Option<Timestamp>, NotifyError> {
+        let meeting = match client.meeting(id).await {
+            Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(None),
+            meeting => meeting?.value,
+        };
+        if matches!(
+            meeting.status.known(),
+            Some(MeetingStatus::Over | MeetingStatus::CalledOff)
+        ) {
+            return Ok(None);
+        }
+        let space = self.folder.space(meeting.space.clone());
+        let again = self
+            .send(client, News::Meeting(&meeting), &space, post)
+            .await?;
+        Ok(Some(again.min(meeting.ends_at.timestamp())))
+    }
+
     /// Records that a vote's outcome is final. Only then it is announced, since the committee may still contest it.
     pub(super) async fn record_result(
         &self,
@@ -72,6 +129,9 @@ impl VoteAnnouncer {
         id: &str,
         post: &mut Post,
     ) -> Result<Option<Timestamp>, NotifyError> {
+        if let Ok(meeting) = id.parse() {
+            return self.call_members(client, meeting, post).await;
+        }
         let Some(vote) = read_vote(client, id).await? else {
             return Ok(None);
         };
@@ -98,7 +158,7 @@ impl VoteAnnouncer {
             return Ok(Some(due_at));
         }
         let space = self.folder.space(vote.0.space.clone());
-        let reminder = (vote, &Announcement::ReportDue);
+        let reminder = News::Vote(vote, &Announcement::ReportDue);
         self.send(client, reminder, &space, post).await.map(Some)
     }
 
@@ -121,7 +181,7 @@ impl VoteAnnouncer {
         }
         let space = self.folder.space(vote.0.space.clone());
         let again = self
-            .send(client, (vote, &announcement), &space, post)
+            .send(client, News::Vote(vote, &announcement), &space, post)
             .await?;
         Ok(Some(again.min(plan.until)))
     }
@@ -130,7 +190,7 @@ impl VoteAnnouncer {
     async fn send(
         &self,
         client: &Client,
-        (vote, announcement): (&RemindedVote, &Announcement),
+        news: News<'_>,
         space: &SpaceMail,
         post: &mut Post,
     ) -> Result<Timestamp, NotifyError> {
@@ -139,12 +199,11 @@ impl VoteAnnouncer {
         if limit == 0 {
             return Ok(again);
         }
-        let (id, name) = (vote.0.proposal_id.to_string(), announcement.name(vote));
+        let (id, name) = news.names();
         let attempt = |member: &AgentId| (id.clone(), format!("{name} {member}"));
         let mut journal = self.records.journal(&id, &name)?;
         let (mut members, done) = (space.members()?, journal.members());
-        members
-            .retain(|member| announcement.is_for(vote, member) && !done.contains(member.as_str()));
+        members.retain(|member| news.is_for(member) && !done.contains(member.as_str()));
         members.retain(|member| {
             let at = post.retries.at(&attempt(member));
             again = if at > now { again.min(at) } else { again };
@@ -159,9 +218,9 @@ impl VoteAnnouncer {
         let allowance = Allowance::Space(space, limit);
         for member in members.iter().take(TURN_MAX) {
             let subscription = space.subscription(member)?;
-            let is_news = announcement.is_news_since(subscription.confirmed_at);
+            let is_news = news.is_news_since(subscription.confirmed_at);
             let to = match subscription.confirmed {
-                Some(to) if is_news && concerns(client, vote, announcement, member).await? => to,
+                Some(to) if is_news && concerns(client, news, member).await? => to,
                 _ => {
                     journal.add(member)?;
                     continue;
@@ -170,7 +229,12 @@ impl VoteAnnouncer {
             if let Some(at) = post.delay(&allowance).await? {
                 return Ok(at);
             }
-            let letter = writer.about_vote((vote, announcement), &group, member, &to);
+            let letter = match news {
+                News::Vote(vote, announcement) => {
+                    writer.about_vote((vote, announcement), &group, member, &to)
+                }
+                News::Meeting(meeting) => writer.about_meeting(meeting, &group, member, &to),
+            };
             journal.add(member)?;
             if let PostResult::Failed(at) = post.send(attempt(member), &allowance, &letter).await? {
                 journal.undo()?;
@@ -196,12 +260,7 @@ async fn group_name(client: &Client, id: Option<&SpaceId>) -> Result<Option<Stri
 }
 
 /// Asks the cluster just before a mail is sent, since the member may have voted or left a moment ago.
-async fn concerns(
-    client: &Client,
-    vote: &RemindedVote,
-    announcement: &Announcement,
-    member: &AgentId,
-) -> Result<bool, ClientError> {
+async fn concerns(client: &Client, news: News<'_>, member: &AgentId) -> Result<bool, ClientError> {
     let standing = match client.agent(member).await {
         Ok(agent) => agent.value.status,
         Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(false),
@@ -210,6 +269,9 @@ async fn concerns(
     if standing.known().is_some_and(Standing::is_final) {
         return Ok(false);
     }
+    let News::Vote(vote, announcement) = news else {
+        return Ok(true);
+    };
     match announcement {
         Announcement::Opened { .. } => match client.elector(*vote.0.proposal_id, member).await {
             Err(ClientError::Refused(_)) => Ok(false),

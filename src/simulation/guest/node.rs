@@ -68,7 +68,11 @@ impl LyingAdmission {
                 ballots.any(|ballot| declined.ballots_of.contains(ballot.voter.as_str()))
             }
             Ok(Command::JointKey(message)) => declined.key_messages_of == Some(message.seat.0),
-            _ => false,
+            Ok(command) => {
+                declined.meeting_statements
+                    && aegis_ledger::query::MeetingStatement::of(&command).is_some()
+            }
+            Err(_) => false,
         }
     }
 }

@@ -13,6 +13,7 @@ mod false_times;
 mod histories;
 mod leadership;
 mod liars;
+mod meetings;
 mod seeds;
 mod snapshots;
 mod support;

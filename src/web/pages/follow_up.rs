@@ -6,6 +6,7 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 
 use super::appeal::{AppealRights, AppealView};
+use super::meetings::MeetingNote;
 use super::proposing::needs_run_off;
 use super::questions::NewestQuestions;
 use super::report::EffectSection;
@@ -22,6 +23,8 @@ pub(super) struct FollowUp {
     pub(super) questions: NewestQuestions,
     /// Whether the reader can propose a run-off between tied options.
     pub(super) offers_run_off: bool,
+    /// `None` unless the proposal is for a meeting.
+    pub(super) meeting: Option<MeetingNote>,
 }
 
 /// Says who has appealed and why, or how the appeal has ended. It belongs directly below the outcome.
@@ -60,6 +63,7 @@ impl FollowUp {
         Ok(Self {
             effect: EffectSection::read(api, shell, proposal).await?,
             offers_run_off: needs_run_off(proposal) && can_copy(shell, proposal),
+            meeting: MeetingNote::read(api, shell, proposal).await?,
             questions: NewestQuestions::read(api, shell, proposal).await?,
             notice: AppealNotice {
                 id,

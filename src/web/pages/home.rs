@@ -14,6 +14,7 @@ use super::answer::own_answer;
 use super::appeal::WaitingAppeals;
 use super::drafts::RecentDrafts;
 use super::live::{Live, SELDOM};
+use super::meetings::MeetingRow;
 use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::{Moment, time_left};
@@ -45,6 +46,7 @@ struct HomePage {
     changeable: Vec<WaitingVote>,
     /// Open votes of the reader's space in which the reader does not take part.
     others: Vec<ProposalRow>,
+    meetings: Vec<MeetingRow>,
     appeals: WaitingAppeals,
     drafts: RecentDrafts,
     decided: Vec<ProposalRow>,
@@ -164,6 +166,7 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
             true => others(api, &shell, &open).await?,
             false => Vec::new(),
         },
+        meetings: MeetingRow::coming(api, &shell).await?,
         drafts: RecentDrafts::read(api, &shell).await?,
         decided: decided(api, &shell).await?,
         appeals,

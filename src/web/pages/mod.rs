@@ -18,6 +18,7 @@ mod live;
 mod look;
 mod mail;
 mod markdown;
+mod meetings;
 mod members;
 mod minutes;
 mod mirrored;
@@ -65,7 +66,7 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         ("decisions" | "minutes" | "outcomes", None) | ("search", None | Some("results.csv")) => {
             MenuPlace::Decisions
         }
-        ("drafts", _) | ("minutes", Some(minutes::BUNDLES)) => MenuPlace::Decisions,
+        ("drafts" | "meetings", _) | ("minutes", Some(minutes::BUNDLES)) => MenuPlace::Decisions,
         (id, Some("questions")) if is_proposal(id) => MenuPlace::Decisions,
         _ if members::serves(request.path) => MenuPlace::Members,
         ("look" | "export" | export::FILE, None) => MenuPlace::Members,
@@ -126,6 +127,9 @@ pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlP
         (MenuPlace::Decisions, "search", Some(_)) => search::csv(api, &shell, &request).await,
         (MenuPlace::Decisions, "outcomes", _) => outcomes::page(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, "minutes", _) => minutes::page(api, shell.clone(), &request).await,
+        (MenuPlace::Decisions, "meetings", rest) => {
+            meetings::respond(api, shell.clone(), rest, &request).await
+        }
         (MenuPlace::Decisions, "drafts", _) => drafts::respond(api, shell.clone(), &request).await,
         (MenuPlace::Decisions, id, Some("questions")) => {
             questions::page(api, shell.clone(), id, &request).await

@@ -162,6 +162,18 @@ fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<String> {
         Some(Outcome::Expired) => "the time was over before voting opened",
         Some(Outcome::Contested) => "the count has left out votes",
         Some(Outcome::Approved) if proposal.status == Status::Cancelled => "it was approved first",
+        Some(Outcome::NoConsensus) if !proposal.state.run_off.is_empty() => {
+            "no option has the majority that it needs"
+        }
+        Some(Outcome::Rejected)
+            if proposal
+                .state
+                .counting
+                .as_ref()
+                .is_some_and(|it| it.none_of_these) =>
+        {
+            "nobody is elected"
+        }
         Some(Outcome::Approved | Outcome::Rejected | Outcome::NoConsensus) => {
             let results = count.map(|count| &count.results);
             let sides = results.filter(|results| !results.hidden && proposal.options().is_empty());

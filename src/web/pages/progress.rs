@@ -6,6 +6,7 @@ use std::time::Duration;
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results;
 use aegis_crypto::Digest;
+use aegis_explain::meeting::attendance;
 use aegis_explain::standing::HoldProgress;
 use aegis_ledger::EarlyClose;
 use askama::Template;
@@ -17,7 +18,7 @@ use super::live::{Live, PageStage, PartsFeed};
 use super::signed::parse;
 use super::voters::{LISTED_MAX, Voters};
 use crate::api::{Api, ApiError, read};
-use crate::moment::{Moment, time_left};
+use crate::moment::{Moment, TimeLeft, time_left};
 use crate::numbers::Figures;
 use crate::page::HtmlPage;
 use crate::people::Person;
@@ -36,7 +37,7 @@ const SQUARE: usize = 25;
 pub(super) struct VotingProgress {
     pub(super) live: Live,
     /// Says how much time is left.
-    pub(super) left: String,
+    pub(super) left: TimeLeft,
     pub(super) turnout: Turnout,
     pub(super) voters: Voters,
     /// Differs whenever the content differs.
@@ -118,6 +119,11 @@ impl Turnout {
             awaited: waits.then(|| voters.represented.clone()),
             heading: format!("{voted} of {size} have voted"),
             quorum: Figures::of(match count.quorum_required.saturating_sub(voted) {
+                ..=1 if let Some(vote) = &proposal.state.in_meeting
+                    && count.quorum_required == 1 =>
+                {
+                    attendance(vote)
+                }
                 0 => "Enough have voted.".to_owned(),
                 _ if !proposal.takes_ballots() => "Too few have voted.".to_owned(),
                 1 => "One more is needed for a valid result.".to_owned(),
@@ -152,9 +158,12 @@ impl VotingProgress {
     /// Reads the progress of a proposal whose voting has opened.
     pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
         let is_open = proposal.takes_ballots();
-        let left = match proposal.state.voting_deadline {
-            Some(until) if is_open => time_left(until.timestamp(), Timestamp::now()),
-            _ => "Voting has ended.".to_owned(),
+        let left = match (proposal.state.in_meeting, proposal.state.voting_deadline) {
+            (Some(vote), _) if is_open => TimeLeft::in_meeting(vote.last_call_ends),
+            (_, Some(until)) if is_open => {
+                TimeLeft::Words(time_left(until.timestamp(), Timestamp::now()))
+            }
+            _ => TimeLeft::Words("Voting has ended.".to_owned()),
         };
         let voters = Voters::read(api, proposal).await?;
         let turnout = Turnout::read(api, proposal, &voters).await?;
@@ -188,6 +197,9 @@ impl VotingProgress {
 /// # Errors
 /// The API refuses the request, or voting has not opened.
 pub async fn progress(api: &dyn Api, id: &str) -> Result<(String, HtmlPage), ApiError> {
+    if let Ok(meeting) = id.parse() {
+        return super::meetings::progress(api, meeting).await;
+    }
     let proposal = read(api, proposals::READ.of(id).stale()).await?;
     let progress = VotingProgress::read(api, &proposal).await?;
     Ok((progress.version.clone(), HtmlPage::part(&progress)))

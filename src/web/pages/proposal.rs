@@ -3,11 +3,12 @@
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{Time, governance};
 use aegis_explain::ignored_delegations;
+use aegis_explain::meeting::meeting_rules;
 use aegis_explain::results::later_round;
 use aegis_explain::series::series_text;
 use aegis_explain::standing::early_end;
 use aegis_explain::{SECRET_VOTE, closed_round, rules, sentence, tie_rule};
-use aegis_ledger::{Status, Terms};
+use aegis_ledger::{MeetingRules, ProposalType, Status, Terms};
 use askama::Template;
 use jiff::{SignedDuration, Timestamp};
 use serde::Deserialize;
@@ -84,6 +85,11 @@ struct NoBallot {
     detail: &'static str,
     /// The exact reason, in the words of the API.
     reason: Option<String>,
+}
+
+#[derive(Deserialize)]
+struct RulesContent {
+    meeting_rules: MeetingRules,
 }
 
 /// The settings of a policy that matter to voters.
@@ -257,6 +263,11 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
         .state
         .secret
         .then(|| format!("This vote is {SECRET_VOTE}."));
+    let content = serde_json::from_str::<RulesContent>(proposal.content.get()).ok();
+    let is_change = proposal.r#type == ProposalType::ConfigurationChange;
+    let of_meetings = content
+        .filter(|_| is_change)
+        .map(|it| meeting_rules(&it.meeting_rules).join(" "));
     let chosen = proposal.has_chosen_electors();
     let chosen = chosen.then(|| "The author chose who votes on this.".to_owned());
     [
@@ -266,6 +277,7 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
         series,
         round,
         chosen,
+        of_meetings,
         secret,
         proposal.state.ignored_delegations.map(|count| {
             format!(

@@ -14,7 +14,7 @@ mod refusals;
 mod settings;
 
 use aegis_answers::drafts::Draft;
-use aegis_answers::{committee, proposals};
+use aegis_answers::{committee, meetings, proposals};
 use aegis_explain::sentence;
 use aegis_ledger::{Document, Level, Role};
 use askama::Template;
@@ -32,7 +32,9 @@ use crate::scripts::Script;
 use crate::shell::Shell;
 pub(super) use amounts::amounts_of;
 use amounts::{AmountField, AmountFields};
+use choices::Choices;
 pub(super) use copy::needs_run_off;
+pub(super) use drafting::typed_ratio;
 use fields::FieldError;
 pub(super) use fields::ProposalFields;
 
@@ -157,7 +159,40 @@ impl ProposePage {
 
     fn results(&self) -> Vec<(&'static str, &'static str)> {
         let offered = |(value, _): &(&str, &str)| self.offers_secret || *value != "secret";
-        choices::RESULTS.iter().copied().filter(offered).collect()
+        let all = match self.fields.has("meeting") {
+            true => choices::RESULTS_IN_MEETING,
+            false => choices::RESULTS,
+        };
+        all.iter().copied().filter(offered).collect()
+    }
+
+    fn needs(&self) -> Choices {
+        &choices::NEEDS[..choices::NEEDS.len() - usize::from(!self.fields.has("meeting"))]
+    }
+
+    /// Turns an election with one candidate into a vote for or against, and asks the author to look at it.
+    fn offer_vote_on_single_candidate(&mut self) {
+        let (fields, kind) = (&self.fields, self.fields.kind());
+        let mut candidates = fields.get("options").lines();
+        let is_election =
+            !["sides", "budget"].contains(&kind) && !fields.has("none") && !fields.has("draft");
+        if let (Some(name), None, true) = (candidates.next(), candidates.next(), is_election) {
+            let title = format!("{}: elect {name}", fields.get("title"));
+            self.fields.set("title", title);
+            self.fields.set("kind", "sides");
+            self.errors.push(FieldError::general(
+                "With one candidate, people vote for or against. The form now asks that. Look over the title, or add a \
+                 second option.",
+            ));
+        }
+    }
+
+    /// Makes the proposal one for a meeting.
+    async fn add_meeting(&mut self, api: &dyn Api, id: &str) -> Result<(), ApiError> {
+        let meeting = read(api, meetings::READ.of(id)).await?;
+        self.fields.set("meeting", meeting.meeting_id);
+        self.fields.set("meeting-ends", meeting.ends_at.timestamp());
+        Ok(())
     }
 
     const fn class_of_rounds(&self) -> &'static str {
@@ -198,6 +233,7 @@ pub(super) async fn page(
     let written_in = page.use_draft(api, request).await?;
     if let Some(form) = request.form {
         page.resumes = "change";
+        page.offer_vote_on_single_candidate();
         if let Some(refusal) = refusal(request) {
             page.errors.push(FieldError::general(refusal));
         } else if page.errors.is_empty()
@@ -224,6 +260,7 @@ pub(super) async fn page(
     } else if let Some(id) = request
         .parameter("copy")
         .or_else(|| request.parameter("run-off"))
+        .or_else(|| request.parameter("amends"))
     {
         let proposal = read(api, proposals::READ.of(&id)).await?;
         let target = proposals::DOCUMENT.of(&id);
@@ -240,6 +277,19 @@ pub(super) async fn page(
         page = ProposePage::new(page.shell, page.fields);
         page.is_run_off = is_run_off;
         page.original = Some(proposal.proposal_id.to_string());
+        if let Some(meeting) = proposal
+            .state
+            .meeting()
+            .filter(|_| request.parameter("amends").is_some())
+        {
+            page.add_meeting(api, &meeting.to_string()).await?;
+            page.fields.set("amends", proposal.proposal_id);
+            if !page.fields.has("results") {
+                page.fields.set("results", "always");
+            }
+        }
+    } else if let Some(meeting) = request.parameter("meeting") {
+        page.add_meeting(api, &meeting).await?;
     }
     if page.shell.member.is_some() {
         page.read_choices(api).await?;

@@ -31,6 +31,9 @@ impl SignedForm {
         if path == "/propose" {
             return field(form, "document").map(Self::Proposal);
         }
+        if path.starts_with("/meetings") {
+            return meeting_form(form);
+        }
         let (id, page) = path.strip_prefix('/')?.split_once('/')?;
         let proposal: ProposalNo = id.parse().ok()?;
         let next = match field(form, "copy") {
@@ -105,6 +108,38 @@ pub(super) fn refusal(request: &BrowserRequest<'_>) -> Option<String> {
     Some(format!("This was not accepted. {}", sentence(&reason)))
 }
 
+/// Reads a form of `meetings/form.rs`. Returns `None` if it only searches for a member.
+fn meeting_form(form: &str) -> Option<SignedForm> {
+    if let Some(document) = field(form, "document") {
+        return Some(SignedForm::Proposal(document));
+    }
+    let signs = field(form, "signs").filter(|_| field(form, "search-in").is_none())?;
+    let mut document: serde_json::Value = serde_json::from_str(&signs).ok()?;
+    for (name, value) in document
+        .as_object_mut()?
+        .values_mut()
+        .next()?
+        .as_object_mut()?
+    {
+        if value.is_null() {
+            *value = text_field(form, name)
+                .filter(|text| !text.is_empty())
+                .into();
+        } else if value.as_array().is_some_and(Vec::is_empty) {
+            let fields = form_urlencoded::parse(form.as_bytes());
+            *value = fields
+                .filter(|(found, _)| found == name)
+                .map(|(_, value)| value)
+                .collect();
+        }
+    }
+    let next = field(form, "next").filter(|next| next.starts_with("/meetings/"));
+    Some(SignedForm::Act {
+        act: serde_json::from_value(document).ok()?,
+        next: next.unwrap_or_else(|| "/meetings".to_owned()),
+    })
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -146,5 +181,42 @@ mod tests {
         };
         let signed = SignedForm::parse("/prop_7/appeal", "reason=Late&revote=true");
         assert_eq!(signed, Some(expected));
+    }
+    #[test]
+    fn fields_fill_in_only_what_the_document_leaves_open() {
+        let notice = |proposals, agenda| {
+            Act::from(aegis_ledger::acts::GiveNotice {
+                meeting: aegis_crypto::Digest::ZERO,
+                proposals,
+                agenda,
+            })
+        };
+        let (one, other) = (
+            aegis_crypto::Digest::of("one").to_string(),
+            aegis_crypto::Digest::of("other").to_string(),
+        );
+        let signs = notice(Vec::new(), None).document();
+        let fields = [
+            ("signs", &*signs),
+            ("meeting", &other),
+            ("proposals", &one),
+            ("agenda", "A\r\nB "),
+            ("next", "//x"),
+        ];
+        let form = form_urlencoded::Serializer::new(String::new())
+            .extend_pairs(fields)
+            .finish();
+        let act = Box::new(notice(
+            vec![aegis_crypto::Digest::of("one")],
+            Some("A\nB".to_owned()),
+        ));
+        assert_eq!(
+            meeting_form(&form),
+            Some(SignedForm::Act {
+                act,
+                next: "/meetings".to_owned()
+            })
+        );
+        assert_eq!(meeting_form(&format!("{form}&search-in=holder")), None);
     }
 }

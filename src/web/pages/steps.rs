@@ -36,6 +36,8 @@ pub(super) fn can_take(step: Step, shell: &Shell, proposal: &Proposal) -> bool {
         Some(Status::Draft | Status::Review)
     );
     let is_due = match step {
+        // The chair takes these steps on the meeting's page.
+        _ if proposal.state.meeting().is_some() => step == Step::Cancel && is_draft && is_author,
         // A vote that is planned opens by itself.
         Step::Open => is_draft && proposal.state.opens_at.is_none(),
         _ => is_draft || proposal.takes_ballots(),

@@ -41,6 +41,9 @@ async function follow(notice) {
   for (const type of ['click', 'input']) {
     addEventListener(type, ({ target }) => { isFormUsed ||= Boolean(/** @type {Element} */ (target).closest?.('form')); });
   }
+  let isBusy = false;
+  addEventListener('input', () => { isBusy = true; });
+  addEventListener('click', ({ target }) => { isBusy ||= Boolean(/** @type {Element} */ (target).closest?.('a:not([download])')); });
   let { pause: ms, version = '' } = notice.dataset;
   let stageState = '';
   let wasDenied = false;
@@ -78,6 +81,11 @@ async function follow(notice) {
     }
     document.title = page.title || document.title;
     if (next.dataset.stage !== notice.dataset.stage) {
+      // A meeting goes on without the reader's help, unless that would lose an entered text or stop a link from opening.
+      if (document.querySelector('[data-reloads]') && !isBusy) {
+        location.reload();
+        return;
+      }
       stageState = 'changed';
       // A form that is in use stays, with its text and its messages.
       document.querySelectorAll('[data-of-stage]').forEach((element) => element.toggleAttribute('hidden', !isFormUsed));

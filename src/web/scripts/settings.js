@@ -22,9 +22,11 @@ const SETTING_WORDS = {
     budget: 'Each voter has an equal share',
   },
   category: { significant: 'Significant', critical: 'Critical' },
-  'metadata/aegis/results': { at_end: 'Hidden until voting ends', secret: 'Secret' },
+  'metadata/aegis/results': { always: 'Visible at once', at_end: 'Hidden until voting ends', secret: 'Secret' },
   'metadata/aegis/tie': { undecided: 'A tie decides nothing', by_id: 'The one listed first wins' },
   'metadata/aegis/complete': { true: 'Is spent by raising the shares' },
+  'metadata/aegis/majority': { absolute: 'More than half of the votes', present: 'A majority of all who are present' },
+  'metadata/aegis/none_of_these': { true: 'The seat stays empty' },
   open: { true: 'At once' },
   'electorate/types': { human: 'Only people' },
 };
@@ -89,6 +91,9 @@ function showsSetting(element, path, value) {
   if (['electorate', 'metadata/draft/editors'].includes(path)) {
     const linked = [...element.querySelectorAll('a')].map((link) => link.pathname.split('/').pop());
     return `${linked.sort()}` === `${[...value].sort()}`;
+  }
+  if (['metadata/aegis/meeting', 'metadata/aegis/amends'].includes(path)) {
+    return element.querySelector('a')?.pathname.split('/').pop() === value;
   }
   // Another script writes each time in the reader's time zone.
   const time = element.querySelector('time');

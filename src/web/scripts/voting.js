@@ -143,6 +143,11 @@ async function cast(form, answer, challenge) {
     ballot ??= await challenge.take(answer);
     return client.voteEncrypted(ballot.proposal, ballot.encrypted);
   });
+  const { meeting, arrives } = form.dataset;
+  if (receipt !== undefined && arrives) {
+    // The ballot counts without this. If it fails, the meeting's page asks the voter to sign in.
+    await client.act('attend', `/meetings/${meeting}/attendance`, { leave: false }, { meeting }).catch(console.error);
+  }
   return receipt !== undefined;
 }
 
@@ -225,8 +230,10 @@ function enableVoting(form) {
     history.replaceState({ replaces: recordedVote(), reason: form.querySelector('textarea')?.value }, '');
     const isRecorded = await cast(form, answer, challenge);
     controls.forEach((control) => { control.disabled = false; });
-    if (isRecorded) {
-      isUnsent = false;
+    isUnsent &&= !isRecorded;
+    if (isRecorded && form.dataset.meeting) {
+      location.replace(`/meetings/${form.dataset.meeting}`);
+    } else if (isRecorded) {
       // The node shows the recorded vote.
       history.replaceState(null, '', '#recorded');
       location.reload();

@@ -8,6 +8,7 @@ mod certificate;
 mod checks;
 pub(crate) mod export;
 mod fork;
+mod minutes;
 mod recount;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -35,7 +36,7 @@ pub(crate) use fork::ForkJson;
 pub(crate) struct VerifyArgs {
     /// The certificate or decision file that `aegis proposals certificate` has written
     #[arg(
-        required_unless_present_any = ["bundle", "fork", "export"],
+        required_unless_present_any = ["bundle", "fork", "export", "minutes"],
         conflicts_with = "bundle",
         requires = "genesis"
     )]
@@ -53,6 +54,11 @@ pub(crate) struct VerifyArgs {
     /// All its decisions are counted again
     #[arg(long, value_name = "FOLDER", requires = "genesis", conflicts_with_all = ["file", "bundle", "fork", "committee_certificates"])]
     export: Option<PathBuf>,
+    /// The minutes of a meeting, from its page or from `GET /meetings/{id}/bundle`
+    ///
+    /// The attendance, the proxies and the signatures are checked, and all votes are counted again
+    #[arg(long, value_name = "FILE", requires = "genesis", conflicts_with_all = ["file", "bundle", "fork", "export", "committee_certificates"])]
+    minutes: Option<PathBuf>,
     #[command(flatten)]
     roots: TrustRoots,
     /// With --bundle, instead of --genesis: the cluster's id, from someone you trust
@@ -194,6 +200,9 @@ pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Fa
     }
     if let (Some(dir), Some(genesis)) = (&args.export, &pinned) {
         return export::verify(printed, dir, genesis.clone(), &args.roots.accept_founding);
+    }
+    if let (Some(file), Some(genesis)) = (&args.minutes, &pinned) {
+        return minutes::verify(printed, files(file), genesis, &args.roots.accept_founding);
     }
     match (&args.file, &args.bundle, pinned) {
         (_, Some(bundle), pinned) => {

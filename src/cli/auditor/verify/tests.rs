@@ -209,6 +209,7 @@ fn frozen(electors: u8) -> FrozenTerms {
         .u64(DEADLINE.0)
         .finish();
     FrozenTerms {
+        meeting: None,
         opened_at: OPENED_AT,
         deadline: DEADLINE,
         quorum_required: policy.quorum_of(electors.into(), None),
@@ -328,6 +329,7 @@ fn approved(
     let entry = entry(&statement, *recounted.tally());
     statement.audit_hash = entry.hash;
     Bundle {
+        meeting: None,
         version: 1,
         certificate: certify(0, &[100, 101, 102, 103], &statement),
         document: DOCUMENT.into(),

@@ -132,7 +132,7 @@ impl CandidateField {
             .map(|name| format!("{name} has withdrawn and is not counted."));
         let none = self.none_of_these.map(|option| {
             format!(
-                "{} means \"none of these\", and wins every tie.",
+                "{} means \"none of these\", and wins every tie that is not left undecided.",
                 election.name(option)
             )
         });

@@ -258,17 +258,11 @@ impl FileCounter<'_> {
     }
 
     fn of_totals(&self, method: Method, totals: Totals, valid: u128) -> MethodCount {
-        let mut winners = totals.winners(self.seats());
-        let lacks_majority = |option| self.needs_majority && !totals.has_majority(option, valid);
-        let stopped = winners
-            .clone()
-            .stop_at(|option| lacks_majority(option) || self.is_none(option));
-        let mut vacancy = None;
-        if stopped.is_some_and(lacks_majority) {
-            winners.stop_at(lacks_majority);
-            let run_off = totals.run_off(winners.elected.len(), self.seats());
-            vacancy = Some(Vacancy::NoMajority { valid, run_off });
-        }
+        let (winners, run_off) = match self.needs_majority {
+            true => totals.winners_by_majority(self.seats(), valid, |option| self.is_none(option)),
+            false => (totals.winners(self.seats()), None),
+        };
+        let vacancy = run_off.map(|run_off| Vacancy::NoMajority { valid, run_off });
         match vacancy.is_none() && self.has_one_winner(&winners) {
             true => MethodCount {
                 method,
@@ -363,11 +357,11 @@ impl FileCounter<'_> {
         &self,
         method: Method,
         figures: ElectionFigures,
-        mut winners: Winners,
+        winners: Winners,
         vacancy: Option<Vacancy>,
     ) -> MethodCount {
+        let mut winners = winners.under(self.settings.tie);
         let none = winners.stop_at(|option| self.is_none(option));
-        let winners = winners.under(self.settings.tie);
         let count = OptionCount::Election(ElectionCount {
             seats: self.settings.seats,
             winners: winners.clone(),

@@ -8,6 +8,7 @@ use crate::decisions::demands::{Demand, is_demanded};
 use crate::decisions::tiers::ChangedWindows;
 use crate::documents::document::{Deadline, Document};
 use crate::documents::settings::ProposalSettings;
+use crate::meetings::AdmittedItem;
 use crate::memory::signers::AdmittedForSigner;
 use crate::memory::state::Ledger;
 use crate::memory::state::spaces::SpaceRecord;
@@ -31,6 +32,8 @@ pub(crate) struct PreparedProposal {
     pub(super) settings: ProposalSettings,
     pub(super) windows: ChangedWindows,
     pub(super) for_signer: Option<AdmittedForSigner>,
+    /// `None` unless the proposal is for a meeting.
+    pub(super) item: Option<AdmittedItem>,
 }
 
 impl Ledger {
@@ -51,9 +54,18 @@ impl Ledger {
             false => ProposalSettings::default(),
         };
         let space = self.space_for(principal, &document)?;
-        let policy = match document.is_approval() {
-            true => Policy::approval(),
-            false => self.policies.chosen(space, document.category).clone(),
+        let item = self.admit_item(
+            tx,
+            (principal, signature.is_some()),
+            text,
+            &document,
+            &settings,
+        )?;
+        let of_category = self.policy_for(&document, document.category).clone();
+        let policy = match &item {
+            _ if document.is_approval() => Policy::approval(),
+            Some(item) => item.rules().applied_to(of_category),
+            None => of_category,
         };
         settings.check(&document, &policy, tx.time)?;
         check_ethics(&policy, &document, text, self.core.level)?;
@@ -64,7 +76,9 @@ impl Ledger {
             self.check_effect_in(space, effect.as_ref())?;
             self.check_proposals_in(tx, space, text.len())?;
         }
-        self.check_open_proposals(principal, &policy)?;
+        if !item.as_ref().is_some_and(|item| item.is_official) {
+            self.check_open_proposals(principal, &policy)?;
+        }
         let for_signer =
             self.admit_for_signer(tx, (principal, signature.is_some()), &document, &settings)?;
         self.check_named_electors(&document)?;
@@ -117,16 +131,18 @@ impl Ledger {
         };
         self.check_keys_survive(tx.archive, &record, &settings)?;
         let windows = self.check_tiers(tx, &record, &document, text)?;
-        let by_deciders = self.is_for_deciders(tx, &document, record.effect.as_ref())?;
+        let setting = self.setting_of(tx, &document, &record)?;
         let opening = if document.open {
-            Some(self.freeze(&record, &document, &settings, policy, tx.time, by_deciders)?)
+            Some(self.freeze(&record, &document, &settings, policy, tx.time, setting)?)
         } else {
             // Refuse a draft now if it could never open.
             self.check_secret_vote(&settings, &document, &policy)?;
             self.check_threshold(&document, &policy)?;
             let rules = settings.check_counting(&document, &policy, self.core.level)?;
             let opens_at = settings.opens_at.unwrap_or(tx.time);
-            voting_ends(&document, &policy, rules.max_rounds, opens_at)?;
+            if item.is_none() {
+                voting_ends(&document, &policy, rules.max_rounds, opens_at)?;
+            }
             settings.check_standing(&document, &policy, &rules, opens_at)?;
             None
         };
@@ -137,6 +153,7 @@ impl Ledger {
             settings,
             windows,
             for_signer,
+            item,
         })
     }
 }

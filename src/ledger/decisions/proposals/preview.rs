@@ -22,7 +22,9 @@ impl Document {
             self.check_threshold(policy, level)?;
         }
         let rules = settings.check_counting(self, policy, level)?;
-        round_ends(self, policy, rules.max_rounds, opens_at)?;
+        if settings.counting.later.meeting.is_none() {
+            round_ends(self, policy, rules.max_rounds, opens_at)?;
+        }
         settings.check_standing(self, policy, &rules, opens_at)?;
         check_ethics(policy, self, text, level)
     }

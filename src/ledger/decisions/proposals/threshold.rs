@@ -31,7 +31,7 @@ impl Ledger {
             return Ok(());
         }
         let (asked, default) = (document.category, document.default_category());
-        let of_default = self.policy_in(document.space.as_ref(), default);
+        let of_default = self.policy_for(document, default);
         if default > Category::Standard && policy.share_needed() < of_default.share_needed() {
             let reason = Reason::WeakerCategory { default, asked };
             return Err(Refusal::violation("category", reason));

@@ -8,15 +8,16 @@ use crate::count::{
     self, FundedOptions, OptionNo, Runoff, Schulze, SchulzeOrder, SeatTotals, Stv, TieRule,
     TiedRunoff, Totals, Weight, Winners,
 };
-use crate::tables::record::FrozenTerms;
-use crate::types::choice::{Marks, Ranking};
+use crate::tables::record::{FrozenTerms, Tally};
+use crate::types::choice::{Choice, Marks, Ranking};
+use crate::types::counting::{Majority, NONE_OPTION};
 use crate::types::kinds::{Method, Outcome};
 use crate::types::level::Level;
 
 /// The field `count` of a full result.
 ///
 /// Released programs print one winner from the first three forms. So they are not used if there are several seats, or
-/// if a tie is undecided.
+/// if a tie is undecided or the seat stays empty.
 #[derive(Serialize)]
 #[serde(untagged)]
 pub(super) enum MethodResult {
@@ -34,29 +35,42 @@ pub(super) enum MethodResult {
 pub(super) struct CountedOptions {
     pub(super) count: MethodResult,
     pub(super) winners: Winners,
+    /// The options for a run-off, if a seat stays empty for lack of a majority.
+    pub(super) run_off: Vec<OptionNo>,
     /// The outcome if the round has a quorum and is not halted.
     pub(super) outcome: Outcome,
 }
 
 impl CountedOptions {
     /// `profile` has the ballots that mark options, grouped by their content.
-    pub(super) fn of(frozen: &FrozenTerms, profile: &BTreeMap<Marks, Weight>) -> Self {
+    pub(super) fn of(
+        frozen: &FrozenTerms,
+        tally: &Tally,
+        profile: &BTreeMap<Marks, Weight>,
+    ) -> Self {
         let election = OptionVote { frozen, profile };
-        let (count, winners) = match frozen.method {
-            Method::RankedChoice => election.ranked_choice(),
-            Method::Condorcet => election.condorcet(),
-            Method::Budget => (MethodResult::Shares(election.budget()), Winners::default()),
-            _ => election.totals(),
+        let ((count, winners), run_off) = match frozen.method {
+            Method::RankedChoice => (election.ranked_choice(), None),
+            Method::Condorcet => (election.condorcet(), None),
+            Method::Budget => (
+                (MethodResult::Shares(election.budget()), Winners::default()),
+                None,
+            ),
+            _ => election.totals(tally),
         };
+        let mut winners = winners.under(frozen.counting.tie);
+        winners.stop_at(|option| election.is_none(option));
         let outcome = match &count {
             MethodResult::Shares(shares) if !shares.funded.is_empty() => Outcome::Approved,
             _ if election.is_undecided(&winners) => Outcome::NoConsensus,
-            _ if winners.elected.is_empty() => Outcome::Rejected,
-            _ => Outcome::Approved,
+            _ if !winners.elected.is_empty() => Outcome::Approved,
+            _ if run_off.is_some() => Outcome::NoConsensus,
+            _ => Outcome::Rejected,
         };
         Self {
             count,
-            winners: winners.under(frozen.counting.tie),
+            winners,
+            run_off: run_off.unwrap_or_default(),
             outcome,
         }
     }
@@ -81,7 +95,26 @@ impl OptionVote<'_> {
     }
 
     fn has_one_winner(&self, winners: &Winners) -> bool {
-        self.seats() == 1 && !self.is_undecided(winners)
+        let is_empty = winners.elected.iter().any(|option| self.is_none(*option));
+        self.seats() == 1 && !self.is_undecided(winners) && !is_empty
+    }
+
+    fn is_none(&self, option: OptionNo) -> bool {
+        let option = self.frozen.options.get(option.index());
+        self.frozen.counting.later.none_of_these
+            && option.is_some_and(|it| it.id.as_str() == NONE_OPTION)
+    }
+
+    /// Returns the power of which a winner needs more than half, if it needs a majority.
+    fn majority_of(&self, tally: &Tally) -> Option<u128> {
+        Some(match self.frozen.counting.later.majority? {
+            Majority::Absolute => tally.options.power,
+            Majority::Present => tally
+                .options
+                .power
+                .saturating_add(tally.power_of(Choice::Abstain))
+                .saturating_add(self.frozen.meeting?.silent.power),
+        })
     }
 
     fn counts_exactly(&self) -> bool {
@@ -104,7 +137,7 @@ impl OptionVote<'_> {
         })
     }
 
-    fn totals(&self) -> (MethodResult, Winners) {
+    fn totals(&self, tally: &Tally) -> ((MethodResult, Winners), Option<Vec<OptionNo>>) {
         let totals = if self.frozen.method == Method::Quadratic {
             let profile = self.profile.iter();
             let spent = profile.filter_map(|(marks, weight)| match marks {
@@ -115,11 +148,17 @@ impl OptionVote<'_> {
         } else {
             count::approval(self.options(), self.approvals())
         };
-        let winners = totals.winners(self.seats());
-        match self.has_one_winner(&winners) {
-            true => (MethodResult::Totals(totals), winners),
-            false => (MethodResult::SeatTotals(totals.into()), winners),
-        }
+        let (winners, run_off) = match self.majority_of(tally) {
+            Some(valid) => {
+                totals.winners_by_majority(self.seats(), valid, |option| self.is_none(option))
+            }
+            None => (totals.winners(self.seats()), None),
+        };
+        let count = match run_off.is_none() && self.has_one_winner(&winners) {
+            true => MethodResult::Totals(totals),
+            false => MethodResult::SeatTotals(totals.into()),
+        };
+        ((count, winners), run_off)
     }
 
     fn ranked_choice(&self) -> (MethodResult, Winners) {

@@ -31,6 +31,8 @@ struct ResultFields<C> {
     elected: Vec<OptionId>,
     #[serde(default)]
     tied: Vec<OptionId>,
+    #[serde(default)]
+    run_off: Vec<OptionId>,
 }
 
 #[derive(Deserialize)]
@@ -129,6 +131,14 @@ impl FullResult {
             }
         }
         Ok(Winners { elected, tied })
+    }
+
+    /// Returns the options for a run-off. There are none unless a seat stays empty for lack of a majority.
+    ///
+    /// # Errors
+    /// The result is damaged.
+    pub fn run_off(&self) -> serde_json::Result<Vec<OptionId>> {
+        Ok(ResultFields::<IgnoredAny>::read(self.as_canonical())?.run_off)
     }
 
     /// Returns the order of the options in the full result of a Condorcet vote, in groups of equal options.

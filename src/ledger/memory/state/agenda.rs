@@ -58,7 +58,7 @@ impl ProposalRecord {
         } else if let Some(frozen) = &self.frozen {
             Some(
                 self.hold_ends()
-                    .map_or(frozen.deadline, |ends| ends.min(frozen.deadline)),
+                    .map_or(frozen.ends(), |ends| ends.min(frozen.deadline)),
             )
         } else {
             self.next_at.or(self.asked_deadline)

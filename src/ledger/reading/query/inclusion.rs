@@ -57,7 +57,7 @@ pub fn inclusion(
         return Ok(Inclusion::Unknown);
     };
     let binds = ballot.round == record.round && ballot.digest == frozen.voting_digest;
-    if !binds || !ballot.is_signed_by(frozen.deadline) {
+    if !binds || !ballot.is_signed_by(frozen.ends()) {
         return Ok(Inclusion::NeverCounts);
     }
     let counted = newest_ballot(archive, &ballot.voter, &record)?;
@@ -159,6 +159,15 @@ fn castable(ballot: &CheckedBallot, now: LedgerTime) -> Inclusion {
         Err(_) if is_ahead => Inclusion::Unknown,
         Err(_) => Inclusion::NeverCounts,
     }
+}
+
+/// Returns true if a voter has a ballot in the present round of a vote.
+pub fn has_voted(
+    archive: &dyn Archive,
+    voter: &AgentId,
+    record: &ProposalRecord,
+) -> Result<bool, ArchiveError> {
+    Ok(newest_ballot(archive, voter, record)?.is_some())
 }
 
 /// Returns how often the voter has replaced its ballot in the present round.

@@ -10,6 +10,7 @@ use super::{
 use crate::authority::attested::BoundKey;
 use crate::documents::document::read_document;
 use crate::documents::signed_ballot::SignedBallot;
+use crate::meetings::{LogSignatures, Replay};
 use crate::memory::state::erasures::ERASED;
 use crate::people::guests::GuestKeyRecord;
 use crate::recount::{BallotFault, Decryption, Recount, RecountError, RecountTerms, Recounted};
@@ -95,7 +96,7 @@ pub fn recount(
         Some(Ok(recount)) => recount,
     };
     let mut keys = KnownKeys::default();
-    let counted = continue_recount(archive, genesis, &mut recount, &mut keys)?;
+    let counted = complete_recount(archive, genesis, &mut recount, &mut keys)?;
     let evidence = round_evidence(archive, no)?;
     match counted {
         Ok(()) => decrypted(archive, genesis, recount.finish(&evidence)).map(Some),
@@ -261,6 +262,49 @@ pub fn begin_recount(
     Ok(Some(recount.and_then(|recount| {
         recount.check_opening(&document).map(|()| recount)
     })))
+}
+
+/// Counts the stored ballots that are not counted yet, and verifies the log of the vote's meeting if it has one.
+pub fn complete_recount(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    recount: &mut Recount,
+    keys: &mut KnownKeys,
+) -> Result<Result<(), RecountError>, ArchiveError> {
+    if let Err(error) = continue_recount(archive, genesis, recount, keys)? {
+        return Ok(Err(error));
+    }
+    let record = ProposalRecord::read(archive, &key::proposal(recount.proposal()))?;
+    let Some((id, terms)) = record.as_ref().and_then(ProposalRecord::meeting) else {
+        return Ok(Ok(()));
+    };
+    recount.set_meeting_terms(terms);
+    let Some(stored) = super::meeting(archive, id)? else {
+        return Ok(Ok(()));
+    };
+    let (cluster, log) = (
+        genesis.cluster_id(),
+        super::meeting_log(archive, &stored.meeting, 0..terms.entries)?,
+    );
+    // Without a committee, the log has no signatures. Its votes are cancelled when one is founded.
+    if stored.meeting.is_signed {
+        let mut signatures = LogSignatures::new(cluster, keys.signatures.clone());
+        for entry in &log {
+            let key = entry
+                .signer()
+                .map(|(agent, kid)| keys.get(archive, genesis, agent, &kid));
+            if let Err(fault) = signatures.check(entry, key.transpose()?.flatten().as_ref()) {
+                return Ok(Err(fault.into()));
+            }
+        }
+    } else if newest_committee(archive, genesis)?.is_some() {
+        return Ok(Ok(()));
+    }
+    let document = read_document(archive, recount.proposal())?;
+    let replay = Replay::of(cluster, stored.meeting.basis, &log);
+    Ok(replay
+        .map(|replay| recount.set_meeting(replay, document))
+        .map_err(Into::into))
 }
 
 /// Counts the stored ballots that are not counted yet, up to the first invalid one, and reads the departures.

@@ -32,7 +32,7 @@ impl TimedClosing {
 pub struct VotingPeriod {
     /// The earliest time at which the period can have begun.
     pub begun_from: LedgerTime,
-    /// The latest such time. A hold can begin with any ballot.
+    /// The latest such time. A hold or a last call begins after the opening.
     pub begun_until: LedgerTime,
     pub length_ms: u64,
 }
@@ -61,6 +61,11 @@ pub fn timed_closing(
             begun_until: closing.at,
             length_ms: hold_s.saturating_mul(1_000),
         },
+        None if let Some(call) = frozen.last_call() => VotingPeriod {
+            begun_from: frozen.opened_at,
+            begun_until: call.at,
+            length_ms: call.ends.since_ms(call.at),
+        },
         None => VotingPeriod {
             begun_from: frozen.opened_at,
             begun_until: frozen.opened_at,
@@ -73,7 +78,7 @@ pub fn timed_closing(
 
 fn is_timed(closing: &ClosingRecord, frozen: Option<&FrozenTerms>) -> bool {
     let has_run_out =
-        frozen.is_some_and(|frozen| closing.at > frozen.deadline.plus_ms(INCLUSION_GRACE_MS));
+        frozen.is_some_and(|frozen| closing.at > frozen.ends().plus_ms(INCLUSION_GRACE_MS));
     let is_standing = frozen.is_some_and(FrozenTerms::is_standing);
     closing.ruling.is_none()
         && match closing.outcome {
@@ -95,7 +100,7 @@ pub fn is_open_by_clock(
     let Some(record) = ProposalRecord::read(archive, &key::proposal(no))? else {
         return Ok(false);
     };
-    if record.frozen.is_none_or(|frozen| frozen.deadline <= now) {
+    if record.frozen.is_none_or(|frozen| frozen.ends() <= now) {
         return Ok(false);
     }
     match record.closed {

@@ -5,7 +5,9 @@ use aegis_crypto::{Digest, SeatNo};
 use serde::{Deserialize, Serialize};
 
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::{CommitteeChange, FrozenTerms, ProposalRecord, Record, Tally};
+use crate::tables::record::{
+    CommitteeChange, FrozenTerms, MeetingTerms, ProposalRecord, Record, Tally,
+};
 use crate::tables::table::Table;
 use crate::types::codec;
 use crate::types::ids::{LedgerTime, LogIndex, Ordinal, ProposalNo};
@@ -61,10 +63,10 @@ impl ClosingRecord {
             || (self.is_of_ballots() && frozen.is_some_and(FrozenTerms::last_counts))
     }
 
-    /// Returns true if voting closed because of its deadline.
+    /// Returns true if voting closed because of its deadline, or at the end of a last call.
     #[must_use]
     pub fn has_run_out(&self, frozen: Option<&FrozenTerms>) -> bool {
-        let is_late = |frozen: &FrozenTerms| self.at > frozen.deadline.plus_ms(INCLUSION_GRACE_MS);
+        let is_late = |frozen: &FrozenTerms| self.at > frozen.ends().plus_ms(INCLUSION_GRACE_MS);
         self.is_of_ballots() && frozen.is_some_and(is_late)
     }
 
@@ -120,6 +122,8 @@ pub struct RoundRecord {
     /// The number of electors who were removed or suspended during the round, and for whom no ballot counts.
     #[serde(skip)]
     pub departed: u64,
+    #[serde(skip)]
+    pub meeting: Option<MeetingTerms>,
 }
 
 /// The stored form. Newer versions are used only if the round has data that older ones lack.
@@ -128,6 +132,7 @@ enum StoredRound<R> {
     V1(R),
     V2(R, JointKey),
     V3(R, Option<JointKey>, u64),
+    V4(R, Option<JointKey>, u64, MeetingTerms),
 }
 
 impl Record for RoundRecord {
@@ -136,6 +141,9 @@ impl Record for RoundRecord {
 
     fn encode(&self) -> Vec<u8> {
         let stored = match (self.joint_key, self.departed) {
+            (joint_key, departed) if let Some(meeting) = self.meeting => {
+                StoredRound::V4(self, joint_key, departed, meeting)
+            }
             (None, 0) => StoredRound::V1(self),
             (Some(joint_key), 0) => StoredRound::V2(self, joint_key),
             (joint_key, departed) => StoredRound::V3(self, joint_key, departed),
@@ -148,6 +156,10 @@ impl Record for RoundRecord {
             StoredRound::V1(round) => return Ok(round),
             StoredRound::V2(round, joint_key) => (round, Some(joint_key), 0),
             StoredRound::V3(round, joint_key, departed) => (round, joint_key, departed),
+            StoredRound::V4(round, joint_key, departed, meeting) => {
+                let meeting = Some(meeting);
+                (Self { meeting, ..round }, joint_key, departed)
+            }
         };
         Ok(Self {
             joint_key,
@@ -188,6 +200,7 @@ impl ProposalRecord {
             frozen.deadline = round.deadline;
             frozen.voting_digest = round.voting_digest;
             frozen.joint_key = round.joint_key;
+            frozen.meeting = round.meeting;
         }
         self
     }

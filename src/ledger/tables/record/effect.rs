@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::rules::meeting::MeetingRules;
 use crate::rules::policy::Policy;
 use crate::tables::record::CommitteeChange;
 use crate::types::condition::Scalar;
@@ -30,4 +31,6 @@ pub enum Effect {
     Policies(Vec<Policy>),
     /// Names the cluster's deciders.
     Deciders(Vec<AgentId>),
+    /// Sets the rules for the meetings of the proposal's space.
+    MeetingRules(MeetingRules),
 }

@@ -8,11 +8,11 @@ use super::Record;
 use crate::count::Weight;
 use crate::rules::policy::Policy;
 use crate::tables::archive::ArchiveError;
-use crate::tables::record::Effect;
+use crate::tables::record::{Effect, LastCall, MeetingTerms};
 use crate::tables::table::Table;
 use crate::types::choice::{Alternative, Choice};
 use crate::types::codec;
-use crate::types::counting::CountingSettings;
+use crate::types::counting::{CountingSettings, LaterCounting};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, LogIndex, OptionId, Ordinal, ProposalNo};
 use crate::types::kinds::{Category, Method, Outcome, PowerSource, ProposalType};
 use crate::types::level::Level;
@@ -61,6 +61,9 @@ pub struct FrozenTerms {
     /// The counting settings of the document. The voting digest covers them as a part of it.
     #[serde(skip)]
     pub counting: CountingSettings,
+    /// `None` unless the vote takes place in a meeting.
+    #[serde(skip)]
+    pub meeting: Option<MeetingTerms>,
 }
 
 impl FrozenTerms {
@@ -246,6 +249,15 @@ enum StoredProposal<P> {
         Option<LedgerTime>,
         SignerUse,
     ),
+    V6(
+        P,
+        Option<JointKey>,
+        Option<GivenKeyBallots>,
+        CountingSettings,
+        Option<SignerUse>,
+        LaterCounting,
+        Option<MeetingTerms>,
+    ),
 }
 
 impl Record for ProposalRecord {
@@ -257,6 +269,16 @@ impl Record for ProposalRecord {
         let counting = self.frozen.as_ref().map(|frozen| frozen.counting);
         let counting = counting.unwrap_or_default();
         let stored = match (joint_key, self.given_keys) {
+            // A standing vote cannot have these settings.
+            _ if counting.later != LaterCounting::default() => StoredProposal::V6(
+                self,
+                joint_key,
+                self.given_keys,
+                counting,
+                self.signer_use,
+                counting.later,
+                self.frozen.as_ref().and_then(|frozen| frozen.meeting),
+            ),
             _ if let Some(signer_use) = self.signer_use => StoredProposal::V5(
                 self,
                 joint_key,
@@ -305,6 +327,23 @@ impl Record for ProposalRecord {
                     given,
                     counting,
                 ),
+                StoredProposal::V6(record, key, given, counting, signer_use, later, meeting) => {
+                    let record: Self = record;
+                    let frozen = record
+                        .frozen
+                        .map(|frozen| FrozenTerms { meeting, ..frozen });
+                    let counting = CountingSettings { later, ..counting };
+                    (
+                        Self {
+                            frozen,
+                            signer_use,
+                            ..record
+                        },
+                        key,
+                        given,
+                        counting,
+                    )
+                }
             };
         if let Some(frozen) = &mut record.frozen {
             (frozen.joint_key, frozen.counting) = (joint_key, counting);
@@ -391,4 +430,26 @@ pub struct AuthorSignature(pub String);
 impl Record for AuthorSignature {
     const TABLE: Table = Table::AuthorSignatures;
     const NAME: &'static str = "signature of an author";
+}
+
+impl FrozenTerms {
+    #[must_use]
+    pub fn last_call(&self) -> Option<LastCall> {
+        self.meeting?.last_call
+    }
+
+    /// Returns the time at which voting ends: the end of the last call if there is one, and otherwise the deadline.
+    #[must_use]
+    pub fn ends(&self) -> LedgerTime {
+        self.last_call().map_or(self.deadline, |call| call.ends)
+    }
+}
+
+impl ProposalRecord {
+    /// Returns the id of the meeting that has opened the vote, and the terms of the present round.
+    #[must_use]
+    pub fn meeting(&self) -> Option<(Digest, MeetingTerms)> {
+        let frozen = self.frozen.as_ref()?;
+        frozen.counting.later.meeting.zip(frozen.meeting)
+    }
 }

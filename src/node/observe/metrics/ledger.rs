@@ -104,6 +104,7 @@ impl LedgerMetrics {
             | EventKind::ErasureOrdered { .. }
             | EventKind::KeyAdded { .. }
             | EventKind::KeyRequested { .. }
+            | EventKind::MeetingCalled { .. }
             | EventKind::TextsErased { .. }
             | EventKind::CommitteeFounded { .. }
             | EventKind::SignatureMade { .. }

@@ -112,6 +112,17 @@ pub(super) async fn page(
         code: "internal".to_owned(),
         detail: "the node names no rules for this kind of proposal".to_owned(),
     })?;
+    let in_meeting = match counting.later.meeting {
+        Some(id) => Some(
+            crate::api::read(api, aegis_answers::meetings::READ.of(id))
+                .await?
+                .rules
+                .rules()
+                .applied_to(policy.clone()),
+        ),
+        None => None,
+    };
+    let policy = in_meeting.as_ref().unwrap_or(policy);
     let (text, parsed) = match parsed.may_need_threshold() {
         true => match read_in_tier(parsed.with_threshold_of(&text, policy), None) {
             Ok(read) => read,
@@ -164,6 +175,7 @@ pub(super) async fn page(
         action: match (draft.opens_at_once, draft.settings.opens_at) {
             (true, _) => "Open voting",
             (false, Some(_)) => "Schedule voting",
+            (false, None) if in_meeting.is_some() => "Put it to the meeting",
             (false, None) => "Publish it without opening",
         },
         signed: members("document", &text, &TEXTS)?,

@@ -57,6 +57,20 @@ pub(super) const RESULTS: Choices = &[
     ("secret", "Secret"),
 ];
 
+/// In a meeting, the answers are hidden unless the author says otherwise.
+pub(super) const RESULTS_IN_MEETING: Choices = &[
+    ("at_end", "Hidden until voting ends"),
+    ("secret", "Secret"),
+    ("always", "Visible at once"),
+];
+
+/// The last one needs a meeting.
+pub(super) const NEEDS: Choices = &[
+    ("", "The usual rule"),
+    ("absolute", "More than half of the votes"),
+    ("present", "A majority of all who are present"),
+];
+
 pub(super) const STARTS: Choices = &[
     ("", "At once"),
     ("later", "At a time that I choose"),

@@ -5,8 +5,8 @@ use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_explain::time::duration;
 use aegis_explain::{ElectionOutcome, OptionLabels};
 use aegis_ledger::{
-    AgentType, Category, Deadline, Document, Electorate, LedgerTime, Level, Method,
-    ProposalSettings, Ratio,
+    AgentType, Category, Deadline, Document, Electorate, LedgerTime, Level, Majority, Method,
+    NONE_OPTION, ProposalSettings, Ratio,
 };
 use jiff::Timestamp;
 use serde_json::json;
@@ -35,6 +35,18 @@ pub(super) fn copy(
     }
     let counting = document.counting();
     fields.add("tie", counting.tie.as_str());
+    fields.add(
+        "needs",
+        counting.later.majority.map_or("", Majority::as_str),
+    );
+    fields.add(
+        "none",
+        if counting.later.none_of_these {
+            "yes"
+        } else {
+            ""
+        },
+    );
     if counting.complete {
         fields.add("complete", "yes");
     }
@@ -59,7 +71,17 @@ pub(super) fn copy(
 
 /// Whether a vote has ended in a tie that decides nothing.
 pub(in crate::pages) fn needs_run_off(proposal: &Proposal) -> bool {
-    ElectionOutcome::of(proposal).is_some_and(|outcome| outcome.is_undecided())
+    let is_tied = ElectionOutcome::of(proposal).is_some_and(|outcome| outcome.is_undecided());
+    proposal.state.meeting().is_none() && (is_tied || !proposal.state.run_off.is_empty())
+}
+
+fn is_none(proposal: &Proposal, id: &str) -> bool {
+    id == NONE_OPTION
+        && proposal
+            .state
+            .counting
+            .as_ref()
+            .is_some_and(|counting| counting.none_of_these)
 }
 
 /// Turns a copy into a single vote between the tied options, for the seats that are still empty.
@@ -70,12 +92,21 @@ pub(super) fn narrow_to_run_off(fields: &mut ProposalFields, proposal: &Proposal
         String::from_iter(title.chars().take(TITLE_CHARS_MAX)),
     );
     let labels = OptionLabels::of(proposal);
-    let is_tied = |id: &&str| proposal.state.tied.iter().any(|tied| tied.as_str() == *id);
+    let state = &proposal.state;
+    let left = if state.run_off.is_empty() {
+        &state.tied
+    } else {
+        &state.run_off
+    };
+    let is_left =
+        |id: &&str| left.iter().any(|left| left.as_str() == *id) && !is_none(proposal, id);
     fields.set(
         "options",
-        labels.names(labels.ids().filter(is_tied)).join("\n"),
+        labels.names(labels.ids().filter(is_left)).join("\n"),
     );
-    let seats = ElectionOutcome::of(proposal).map_or(1, |outcome| outcome.tied_seats());
+    fields.set("needs", "");
+    let seats = ElectionOutcome::of(proposal)
+        .map_or(state.seats() as usize, |outcome| outcome.tied_seats());
     fields.set("seats", seats);
     if fields.has("choose") {
         fields.set("choose", seats);
@@ -98,7 +129,11 @@ fn copy_answers(fields: &mut ProposalFields, proposal: &Proposal, document: &Doc
         _ => fields.add("kind", method.as_str()),
     }
     let labels = OptionLabels::of(proposal);
-    let lines = proposal.options().iter().map(|option| {
+    let options = proposal
+        .options()
+        .iter()
+        .filter(|option| !is_none(proposal, option.id()));
+    let lines = options.map(|option| {
         let name = labels.label(option.id()).unwrap_or(option.id());
         match option {
             DocumentOption::Costly { cost, .. } => format!("{name}: {cost}"),

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use aegis_answers::proposals::{CURRENCY_CHARS_MAX, ProposalDraft, parse_share, ratio_of};
+use aegis_crypto::Digest;
 use aegis_explain::sums::{TypedSum, split_sum};
 use aegis_explain::time::parse_seconds;
 use aegis_ledger::count::OPTIONS_MAX;
-use aegis_ledger::{AnswerVisibility, REPEATS_MAX, TieRule};
+use aegis_ledger::{AnswerVisibility, Majority, REPEATS_MAX, TieRule};
 use jiff::Timestamp;
 use serde_json::{Map, Value, json};
 
@@ -31,7 +32,10 @@ pub(super) fn draft(
     drafter.texts();
     drafter.answers();
     drafter.election();
-    drafter.schedule(now);
+    match fields.get("meeting").parse() {
+        Ok(meeting) => drafter.in_meeting(meeting),
+        Err(_) => drafter.schedule(now),
+    }
     drafter.electors();
     drafter.rules();
     drafter.standing(now);
@@ -123,7 +127,8 @@ impl<'f> Drafter<'f> {
         }
         let lines = self.fields.typed("options").lines().map(str::trim);
         let lines = (1_usize..).zip(lines).filter(|(_, line)| !line.is_empty());
-        match lines.clone().count() {
+        let has_none = self.fields.has("none") && kind != "budget";
+        match lines.clone().count() + usize::from(has_none) {
             ..2 => self.refuse("options", "Give at least two options."),
             2..=OPTIONS_MAX => {}
             _ => return self.refuse("options", format!("Give at most {OPTIONS_MAX} options.")),
@@ -142,6 +147,9 @@ impl<'f> Drafter<'f> {
             self.draft.add_option(name, cost.map(|cost| cost.amount));
             sums.extend(cost.map(|cost| (number, cost)));
         }
+        if has_none {
+            self.draft.add_none_of_these();
+        }
         if kind == "budget"
             && let Some(currency) = self.budget(&sums)
             && let Some(content) = &mut self.draft.content
@@ -153,6 +161,19 @@ impl<'f> Drafter<'f> {
     /// The browser also sends the fields that it hides because they do not apply to the kind of answer.
     fn election(&mut self) {
         let kind = self.fields.kind();
+        let has_totals = ["plurality", "approval"].contains(&kind);
+        self.draft.counting.later.majority = match self.fields.get("needs") {
+            "absolute" if has_totals => Some(Majority::Absolute),
+            "present" if has_totals || kind == "sides" => Some(Majority::Present),
+            "absolute" | "present" if kind != "sides" => {
+                self.refuse(
+                    "needs",
+                    "Only a vote in which people choose options can need such a majority.",
+                );
+                None
+            }
+            _ => None,
+        };
         if ["approval", "budget"].contains(&kind) {
             self.draft.counting.choose =
                 self.up_to_options("choose", "how many each voter can choose");
@@ -275,6 +296,12 @@ impl<'f> Drafter<'f> {
         }
     }
 
+    fn in_meeting(&mut self, meeting: Digest) {
+        self.draft.counting.later.meeting = Some(meeting);
+        self.draft.deadline = self.fields.get("meeting-ends").parse().ok();
+        self.draft.amends = self.fields.get("amends").parse().ok();
+    }
+
     fn electors(&mut self) {
         let who = BTreeSet::from_iter(self.fields.all("who"));
         if self.fields.all("who").len() + self.fields.all("group").len() > CHOSEN_MAX {
@@ -332,9 +359,8 @@ impl<'f> Drafter<'f> {
         if self.fields.kind() != "sides" {
             return;
         }
-        let part = |typed: &str| ratio_of(&share(typed)?);
         let error = "Write how much a missing vote counts like 1/10 or 10 %.";
-        self.draft.counting.absent = self.optional("absent", part, error);
+        self.draft.counting.absent = self.optional("absent", typed_ratio, error);
         let error = "Write how long it must be passing like 7 days or 12 hours.";
         let Some(hold_s) = self.optional("hold", days, error) else {
             return;
@@ -413,6 +439,10 @@ fn share(typed: &str) -> Option<Value> {
         .any(|start| number.starts_with(start));
     let percent = parse_share(&format!("{typed}%")).filter(|_| !is_decimal);
     percent.or_else(|| parse_share(typed))
+}
+
+pub(in crate::pages) fn typed_ratio(typed: &str) -> Option<aegis_ledger::Ratio> {
+    ratio_of(&share(typed)?)
 }
 
 #[cfg(test)]

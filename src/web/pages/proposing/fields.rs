@@ -132,7 +132,7 @@ impl ProposalFields {
         self.get(&instant_field(name))
     }
 
-    pub(super) fn time(&self, name: &str) -> Option<Timestamp> {
+    pub(in crate::pages) fn time(&self, name: &str) -> Option<Timestamp> {
         let local: DateTime = self.get(name).parse().ok()?;
         let in_zone = || self.zone.to_timestamp(local).ok();
         self.instant(name).parse().ok().or_else(in_zone)
@@ -149,12 +149,12 @@ impl ProposalFields {
         (!is_utc && zone.check().is_ok()).then_some(zone)
     }
 
-    pub(super) fn zone_name(&self) -> &str {
+    pub(in crate::pages) fn zone_name(&self) -> &str {
         self.zone.iana_name().unwrap_or("that of this computer")
     }
 
     pub(super) fn has_further_settings(&self) -> bool {
-        let is_set = |name: &&str| self.has(name);
+        let is_set = |name: &&str| self.has(name) && (*name != "results" || !self.has("meeting"));
         FURTHER_SETTINGS.iter().any(is_set) || self.get("ranking") == "condorcet"
     }
 

@@ -9,7 +9,8 @@ use jiff::Timestamp;
 use serde_json::Value;
 
 use super::choices::{
-    CATEGORIES, Choices, MAJORITIES, OTHER_METHODS, RANKINGS, RESULTS, STARTS, TIES, counted, words,
+    CATEGORIES, Choices, MAJORITIES, NEEDS, OTHER_METHODS, RANKINGS, RESULTS, RESULTS_IN_MEETING,
+    STARTS, TIES, counted, words,
 };
 use crate::moment::Moment;
 use crate::numbers::written_sum;
@@ -29,6 +30,8 @@ pub(super) enum SettingValue {
     Words(String),
     Time(Moment),
     People(Vec<Person>),
+    /// The address of a page, and its name.
+    Link(String, String),
 }
 
 /// Lists the settings of a document, except for its options.
@@ -86,6 +89,28 @@ impl SettingRows<'_> {
     fn schedule(&mut self) {
         const OPENS: &str = "Voting opens";
         const ZONE: &str = "It follows the clocks in";
+        let link = |page: &'static str, name: Option<&'static str>| {
+            move |id: &Value| {
+                let id = id.as_str()?;
+                Some(SettingValue::Link(
+                    format!("{page}/{id}"),
+                    name.unwrap_or(id).to_owned(),
+                ))
+            }
+        };
+        self.add(
+            "It is an amendment of",
+            "metadata/aegis/amends",
+            link("", None),
+        );
+        if self.add(
+            OPENS,
+            "metadata/aegis/meeting",
+            link("/meetings", Some("In the meeting, by its chair")),
+        ) {
+            self.add_time("Voting ends, at the latest", "voting_deadline");
+            return;
+        }
         let start = |value| words(STARTS, value).map(str::to_owned);
         if !self.add_words(OPENS, "open", |_| start(""))
             && !self.add_time(OPENS, "metadata/aegis/opens_at")
@@ -118,7 +143,11 @@ impl SettingRows<'_> {
     }
 
     fn rules(&mut self, rule: String) {
-        if !self.add_choice("The answers are", "metadata/aegis/results", &[RESULTS]) {
+        if !self.add_choice(
+            "The answers are",
+            "metadata/aegis/results",
+            &[RESULTS, RESULTS_IN_MEETING],
+        ) {
             self.add_usual("The answers are", words(RESULTS, "").unwrap_or_default());
         }
         self.add_choice("Importance", "category", &[CATEGORIES]);
@@ -157,6 +186,12 @@ impl SettingRows<'_> {
 
     fn election(&mut self) {
         const TIE: &str = "If options are tied";
+        self.add_choice("To win, it needs", "metadata/aegis/majority", &[NEEDS]);
+        self.add_words(
+            "If “None of these” wins",
+            "metadata/aegis/none_of_these",
+            |_| Some("The seat stays empty".to_owned()),
+        );
         self.add_words("Seats", "metadata/aegis/seats", number);
         self.add_words("Choices, at most", "metadata/aegis/choose", number);
         self.add_words("Money that is left", "metadata/aegis/complete", |_| {

@@ -3,5 +3,6 @@
 
 import '../reading.js';
 import '../following.js';
+import '../countdown.js';
 import '../printing.js';
 import '../sharing.js';

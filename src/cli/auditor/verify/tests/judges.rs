@@ -15,6 +15,11 @@ use super::{VerifyFolder, cancelled, contested, genesis, text};
 use crate::terminal::failure::Exit;
 use crate::tests::aegis;
 
+/// The number of bundles that a test alters. `make soak` raises it.
+fn alterations() -> u64 {
+    std::env::var("AEGIS_SIM_SEEDS").map_or(300, |number| number.parse().unwrap())
+}
+
 /// The path of a file in the project.
 fn project(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
@@ -126,10 +131,10 @@ fn agreed_valid<'f>(genesis: &str, files: &'f [String]) -> Vec<&'f String> {
 }
 
 #[test]
-fn both_verifiers_agree_about_a_thousand_altered_bundles_of_secret_votes() {
+fn both_verifiers_agree_about_altered_bundles_of_secret_votes() {
     let folder = VerifyFolder::new(&genesis(4));
     let mut files = Vec::new();
-    for seed in 0..1_000 {
+    for seed in 0..alterations() {
         let mut draw = SeededRandom::of(seed);
         let (lie, secret_lie) = match seed % 8 {
             0 => (draw.one_of(&Lie::ALL[1..]), SecretLie::None),
@@ -148,7 +153,11 @@ fn both_verifiers_agree_about_a_thousand_altered_bundles_of_secret_votes() {
         ));
     }
     let valid = agreed_valid(&folder.path("genesis.json"), &files);
-    assert!((20..300).contains(&valid.len()), "{} hold", valid.len());
+    assert!(
+        (2..30).contains(&(valid.len() * 100 / files.len())),
+        "{} hold",
+        valid.len()
+    );
     let lies: Vec<_> = valid
         .iter()
         .filter(|file| !file.ends_with("-None"))
@@ -177,11 +186,11 @@ fn both_verifiers_accept_every_kind_of_secret_vote() {
 }
 
 #[test]
-fn both_verifiers_agree_about_a_thousand_altered_bundles() {
+fn both_verifiers_agree_about_altered_bundles() {
     let folder = VerifyFolder::new(&genesis(4));
     let genesis = folder.path("genesis.json");
     let mut files = Vec::new();
-    for seed in 0..1_000 {
+    for seed in 0..alterations() {
         let half = usize::try_from(seed / 2).unwrap();
         let lie = match seed % 2 {
             0 => Lie::None,
@@ -195,7 +204,7 @@ fn both_verifiers_agree_about_a_thousand_altered_bundles() {
     }
     let held = agreed_valid(&genesis, &files).len();
     // Not every change makes a bundle invalid: some only remove a reason, and some lies do not apply to the vote.
-    assert!((50..500).contains(&held), "{held} hold");
+    assert!((5..50).contains(&(held * 100 / files.len())), "{held} hold");
 }
 
 #[test]

@@ -264,6 +264,7 @@ impl VoteGenerator {
             .filter(|_| has_options && level > Level::One);
         let usual = brought.map_or(policy.threshold, |own| policy.threshold.max(own));
         let frozen = FrozenTerms {
+            meeting: None,
             opened_at: OPENED_AT,
             deadline: OPENED_AT.plus_ms(PERIOD_S * 1_000 / rounds),
             method,

@@ -10,6 +10,14 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
             "the space `default` cannot be deleted",
         ),
         (
+            MeetingFault::NoQuorum {
+                found: 9,
+                needed: 10,
+            }
+            .into(),
+            "9 members are present or represented, and the quorum is 10",
+        ),
+        (
             SecretForbidden,
             "a decision has forbidden secret votes, so only a `configuration_change` that sets \
              `experiments.secret_ballots` to true can allow them",

@@ -23,7 +23,7 @@ use crate::offline::members::SavedMember;
 use crate::offline::restore::proposals::is_cancelled;
 
 /// The operations whose effects no comparison of tables shows. A restore lists them from the audit log.
-const UNCOMPARED: [&str; 8] = [
+const UNCOMPARED: [&str; 11] = [
     "rule",
     "resume",
     "reset_reputations",
@@ -32,6 +32,9 @@ const UNCOMPARED: [&str; 8] = [
     "allow_secret_votes",
     "allow_signers",
     "set_logo",
+    "give_proxy",
+    "record_lot",
+    "end_meeting",
 ];
 
 pub(in crate::offline::restore) enum NewerData {

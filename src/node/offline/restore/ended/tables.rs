@@ -65,6 +65,7 @@ pub(super) const fn treatment(table: Table) -> Treatment {
         Table::PostQuantumKeys => Treatment::Named(
             "quantum-safe checkpoints were started or got new keys: aegis committee keys --post-quantum",
         ),
+        Table::MeetingRules => Treatment::Named("members have adopted rules for meetings; the earlier ones apply until they vote again"),
         Table::Proposals | Table::Audit => Treatment::Summarized,
         // Votes and their results.
         Table::Open
@@ -99,6 +100,12 @@ pub(super) const fn treatment(table: Table) -> Treatment {
         | Table::Departures
         | Table::IgnoredDelegations
         | Table::AuthorSignatures
+        // The audit log names the acts of a meeting that take something back.
+        | Table::Meetings
+        | Table::MeetingKeys
+        | Table::MeetingLog
+        | Table::Attendance
+        | Table::MinutesTexts
         // A restore voids all joint keys, with everything that they have encrypted or were about to sign.
         | Table::JointKeys
         | Table::KeyQueue

@@ -167,6 +167,7 @@ impl VoteGenerator {
         statement.audit_hash = entry.hash;
         let terms = bundle_terms(&self.terms);
         Bundle {
+            meeting: None,
             version: 1,
             certificate: certify(0, &[100, 101, 102, 103], &statement),
             document: self.document,
@@ -213,6 +214,7 @@ impl VoteGenerator {
 pub(in super::super) fn bundle_terms(terms: &RecountTerms) -> BundleTerms {
     let frozen = terms.frozen.clone();
     BundleTerms {
+        meeting: None,
         round: terms.round,
         round_of_series: terms.round_of_series,
         is_second: terms.is_second,

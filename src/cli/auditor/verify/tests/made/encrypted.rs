@@ -177,6 +177,7 @@ impl VoteGenerator {
         let electors: Vec<_> = (1..=6).map(elector).collect();
         let genesis = genesis(4);
         let frozen = FrozenTerms {
+            meeting: None,
             opened_at: OPENED_AT,
             deadline: OPENED_AT.plus_s(PERIOD_S),
             method,

@@ -1,0 +1,320 @@
+//! Meetings, with their rules, attendance and minutes.
+
+use aegis_crypto::Digest;
+use aegis_ledger::{AgentId, MeetingRules, ProposalNo, SpaceId, Status};
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+
+use crate::bundle::SaltedText;
+use crate::page;
+use crate::path::{ApiPath, Raw};
+use crate::values::{Extensible, Text, Time};
+
+pub const LIST: ApiPath<MeetingList> = ApiPath::new("/meetings");
+pub const READ: ApiPath<MeetingAnswer> = ApiPath::new("/meetings/{id}");
+pub const ATTENDANCE: ApiPath<AttendanceList> = ApiPath::new("/meetings/{id}/attendance");
+pub const MINUTES: ApiPath<MinutesAnswer> = ApiPath::new("/meetings/{id}/minutes");
+pub const BUNDLE: ApiPath<Raw> = ApiPath::new("/meetings/{id}/bundle");
+
+/// A page of a space's meetings.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct MeetingList {
+    /// The rules for new meetings, or null if the members have adopted none.
+    pub rules: Option<RulesAnswer>,
+    /// The meetings, the latest start first.
+    pub meetings: Vec<MeetingSummary>,
+    /// The cursor for the next page, or null on the last page.
+    pub next_cursor: Option<String>,
+}
+
+page!(MeetingList, meetings: MeetingSummary);
+
+/// The rules for meetings.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = MeetingRules)]
+pub struct RulesAnswer {
+    /// The decision that has adopted the rules.
+    #[schema(value_type = String)]
+    pub adopted_by: Text<ProposalNo>,
+    /// The least number of days between the notice and the start.
+    pub notice_days: u32,
+    /// The share of the members who must be present or represented, like `0.25` or `1/3`.
+    #[schema(value_type = String)]
+    pub quorum_share: Text<aegis_ledger::Ratio>,
+    /// The number of members who must be present or represented, regardless of the share.
+    pub quorum_members: u32,
+    /// The number of proxies that one member can hold.
+    pub proxies: u32,
+    /// Whether votes count with the members' weights.
+    pub weighted: bool,
+    /// Whether a meeting can vote only on proposals that its notice has named.
+    pub only_noticed: bool,
+    /// The length of a last call, in seconds.
+    pub last_call_s: u32,
+}
+
+impl RulesAnswer {
+    #[must_use]
+    pub const fn new(rules: MeetingRules, adopted_by: ProposalNo) -> Self {
+        Self {
+            adopted_by: Text(adopted_by),
+            notice_days: rules.notice_days,
+            quorum_share: Text(rules.quorum_share),
+            quorum_members: rules.quorum_members,
+            proxies: rules.proxies,
+            weighted: rules.weighted,
+            only_noticed: rules.only_noticed,
+            last_call_s: rules.last_call_s,
+        }
+    }
+
+    #[must_use]
+    pub const fn rules(&self) -> MeetingRules {
+        MeetingRules {
+            notice_days: self.notice_days,
+            quorum_share: self.quorum_share.0,
+            quorum_members: self.quorum_members,
+            proxies: self.proxies,
+            weighted: self.weighted,
+            only_noticed: self.only_noticed,
+            last_call_s: self.last_call_s,
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum MeetingStatus {
+    Planned,
+    Called,
+    /// Members can sign in, and no vote can open yet.
+    Gathering,
+    Running,
+    Over,
+    /// The meeting has not taken place, and cannot any more.
+    CalledOff,
+}
+
+/// A meeting, without its agenda.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct MeetingSummary {
+    /// The meeting's id: a digest of its plan and its rules.
+    #[schema(value_type = String)]
+    pub meeting_id: Digest,
+    /// The id of its space, or null for `default`.
+    #[schema(value_type = Option<String>)]
+    pub space: Option<SpaceId>,
+    /// `planned` before the notice, `called` after it, `gathering` in the hour before the start, then `running` and `over`.
+    /// It is `called_off` if the chair has ended it before the start, if the rules have changed, or if no notice came.
+    #[schema(value_type = String)]
+    pub status: Extensible<MeetingStatus>,
+    /// The name of the meeting.
+    pub title: String,
+    /// The place of the meeting.
+    pub place: String,
+    /// The time from which votes can open.
+    #[schema(value_type = String, format = DateTime)]
+    pub starts_at: Time,
+    /// The latest end. It is the `voting_deadline` of every proposal for the meeting.
+    #[schema(value_type = String, format = DateTime)]
+    pub ends_at: Time,
+}
+
+/// A meeting with its agenda.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = Meeting)]
+pub struct MeetingAnswer {
+    #[serde(flatten)]
+    pub summary: MeetingSummary,
+    /// The member who opens and closes the votes.
+    #[schema(value_type = String)]
+    pub chair: AgentId,
+    /// The member who can do everything that the chair can, or null.
+    #[schema(value_type = Option<String>)]
+    pub deputy: Option<AgentId>,
+    /// The member who signs the minutes with the chair.
+    #[schema(value_type = String)]
+    pub secretary: AgentId,
+    pub rules: RulesAnswer,
+    /// The notice, or null if none was given.
+    pub notice: Option<NoticeAnswer>,
+    /// The proposals for the meeting: first those of the notice, in its order. There are at most 300.
+    pub items: Vec<ItemAnswer>,
+    /// The number of members who are present.
+    pub present: u32,
+    /// The vote that was opened last, or null.
+    pub vote: Option<CurrentVote>,
+    /// When the chair ended the meeting, or null.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub ended_at: Option<Time>,
+    /// The newest draft of the minutes, or null.
+    pub minutes: Option<MinutesState>,
+}
+
+impl std::ops::Deref for MeetingAnswer {
+    type Target = MeetingSummary;
+
+    fn deref(&self) -> &MeetingSummary {
+        &self.summary
+    }
+}
+
+/// The notice of a meeting.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = MeetingNotice)]
+pub struct NoticeAnswer {
+    /// When it was given.
+    #[schema(value_type = String, format = DateTime)]
+    pub at: Time,
+    /// The manager who gave it.
+    #[schema(value_type = String)]
+    pub by: AgentId,
+    /// The items of the agenda that are not proposals.
+    pub agenda: Vec<String>,
+}
+
+/// A proposal for a meeting.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = MeetingItem)]
+pub struct ItemAnswer {
+    /// The proposal.
+    #[schema(value_type = String)]
+    pub proposal_id: Text<ProposalNo>,
+    /// The SHA-256 of its document.
+    #[schema(value_type = String)]
+    pub digest: Digest,
+    /// Its title.
+    pub title: String,
+    /// Its status.
+    #[schema(value_type = String)]
+    pub status: Extensible<Status>,
+    /// Whether the notice has named it, or a proposal from which it derives.
+    pub is_noticed: bool,
+    /// The motion whose wording it changes, or null.
+    #[schema(value_type = Option<String>)]
+    pub amends: Option<Text<ProposalNo>>,
+    /// The amendment that has passed if it is the amended motion, or null.
+    #[schema(value_type = Option<String>)]
+    pub amendment: Option<Text<ProposalNo>>,
+    /// The election of which it is a run-off or a copy with fewer candidates, or null.
+    #[schema(value_type = Option<String>)]
+    pub narrows: Option<Text<ProposalNo>>,
+    /// The proposal that has taken its place, or null.
+    #[schema(value_type = Option<String>)]
+    pub replaced_by: Option<Text<ProposalNo>>,
+    /// The lot after a tie, or null.
+    pub lot: Option<LotAnswer>,
+}
+
+/// A lot that was drawn in the room. Nothing proves the draw.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = Lot)]
+pub struct LotAnswer {
+    /// The ids of the options that have won.
+    pub winners: Vec<String>,
+    /// The chair who has recorded it.
+    #[schema(value_type = String)]
+    pub chair: AgentId,
+    /// The member who has confirmed it. The lot does not count while this is null.
+    #[schema(value_type = Option<String>)]
+    pub witness: Option<AgentId>,
+}
+
+/// The vote that a meeting has opened last.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct CurrentVote {
+    /// The proposal.
+    #[schema(value_type = String)]
+    pub proposal_id: Text<ProposalNo>,
+    /// The round of voting.
+    pub round: u32,
+    /// Whether it takes ballots.
+    pub is_open: bool,
+    /// Whether it has its result, so that the next vote can open.
+    pub is_decided: bool,
+    /// The number of members who have cast a ballot.
+    pub voted: u64,
+    /// The number of electors who are present and have not.
+    pub awaited: u32,
+    /// The end of its last call, or null if that has not begun.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub last_call_ends: Option<Time>,
+}
+
+/// A draft of the minutes.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct MinutesState {
+    /// The digest that `sign_minutes` names.
+    #[schema(value_type = String)]
+    pub digest: Digest,
+    /// The members who have signed it. Two make it final.
+    #[schema(value_type = Vec<String>)]
+    pub signers: Vec<AgentId>,
+}
+
+/// The attendance at a meeting.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct AttendanceList {
+    /// The members who have come, or have to do with a proxy, sorted by id.
+    pub attendees: Vec<AttendeeAnswer>,
+}
+
+/// A member's attendance and proxies.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = Attendee)]
+pub struct AttendeeAnswer {
+    /// The member.
+    #[schema(value_type = String)]
+    pub agent_id: AgentId,
+    /// Whether the member is present.
+    pub is_present: bool,
+    /// The times of its arrivals and departures, in turns.
+    #[schema(value_type = Vec<String>)]
+    pub times: Vec<Time>,
+    /// The member to whom it has given a proxy, or null.
+    #[schema(value_type = Option<String>)]
+    pub holder: Option<AgentId>,
+    /// Whether the holder has accepted the proxy.
+    pub is_accepted: bool,
+    /// The members whose proxies it has accepted.
+    #[schema(value_type = Vec<String>)]
+    pub holds: Vec<AgentId>,
+    /// The members whose proxies wait for its answer.
+    #[schema(value_type = Vec<String>)]
+    pub offers: Vec<AgentId>,
+    /// Whether it has cast a ballot in the vote that was opened last.
+    pub has_voted: bool,
+}
+
+/// The parts of the minutes that the meeting and its attendance do not have.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+#[schema(as = Minutes)]
+pub struct MinutesAnswer {
+    /// The names, notes and reasons of the newest draft, unless they were erased or changed since. Empty without a draft.
+    pub texts: Vec<SaltedText>,
+    /// The members whose right to vote or whose weight differs between the vote on the rules and the meeting's last vote.
+    /// There are at most 1,000.
+    pub changes: Vec<ElectorChange>,
+    /// The number of all such members.
+    pub changes_count: u64,
+}
+
+/// A member whose right to vote or whose weight has changed since the vote on the rules.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct ElectorChange {
+    /// The member.
+    #[schema(value_type = String)]
+    pub agent_id: AgentId,
+    /// Its weight in the vote on the rules, or null if it could not vote.
+    pub before: Option<u32>,
+    /// Its weight in the meeting, or null if it could not vote.
+    pub after: Option<u32>,
+}
+
+/// A meeting that was planned.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct MeetingPlanned {
+    /// The meeting's id.
+    #[schema(value_type = String)]
+    pub meeting_id: Digest,
+}

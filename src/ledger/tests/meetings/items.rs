@@ -1,0 +1,159 @@
+//! Amendments and elections.
+
+use aegis_ledger::MeetingFault::*;
+use aegis_ledger::*;
+use aegis_testkit::room::*;
+use serde_json::{Value, json};
+
+use super::{assert_is, refuses, running, settings};
+
+fn election(options: &[&str], aegis: &Value) -> Value {
+    json!({"method": "plurality", "options": options, "metadata": {"aegis": aegis}})
+}
+
+fn elected(room: &Room, no: ProposalNo) -> Vec<String> {
+    room.world
+        .view(no)
+        .winners
+        .elected
+        .iter()
+        .map(ToString::to_string)
+        .collect()
+}
+
+#[test]
+fn an_amendment_comes_first_and_its_exact_wording_replaces_the_motion() {
+    let (mut room, motion) = running(&json!({}));
+    let easier = settings(&json!({"amends": motion.to_string(), "results": "always"}));
+    assert_is(
+        &room.submit(4, "Better", &easier).unwrap_err(),
+        &OtherSettings(motion),
+    );
+    let amendment = room
+        .submit(
+            4,
+            "Better",
+            &settings(&json!({"amends": motion.to_string()})),
+        )
+        .unwrap();
+    let amended =
+        settings(&json!({"amends": motion.to_string(), "amendment": amendment.to_string()}));
+    refuses(&room, CHAIR, room.opening(motion), &Amended(amendment));
+    assert_is(
+        &room.submit(CHAIR, "Better", &amended).unwrap_err(),
+        &NotPassed(amendment),
+    );
+
+    let mut failed = room.again();
+    failed.decide(amendment, &["against"]);
+    assert_eq!(failed.decide(motion, &["for"]), Outcome::Approved);
+
+    room.decide(amendment, &["for"]);
+    refuses(&room, CHAIR, room.opening(motion), &Amended(amendment));
+    assert_is(
+        &room.submit(CHAIR, "Worse", &amended).unwrap_err(),
+        &OtherWording(amendment),
+    );
+    assert_is(&room.submit(4, "Better", &amended).unwrap_err(), &Preside);
+    let copy = room.submit(CHAIR, "Better", &amended).unwrap();
+    let record = room.record();
+    assert_eq!(record.item(motion).unwrap().replaced_by, Some(copy));
+    assert!(record.is_noticed(copy));
+    assert_eq!(room.world.status(motion), Status::Cancelled);
+    room.world.certify_waiting();
+    assert_eq!(room.decide(copy, &["for"]), Outcome::Approved);
+}
+
+#[test]
+fn an_amendment_of_a_higher_category_lacks_the_notice() {
+    let (mut room, motion) = running(&json!({}));
+    let higher =
+        json!({"category": "significant", "metadata": {"aegis": {"amends": motion.to_string()}}});
+    let amendment = room.submit(4, "More", &higher).unwrap();
+    assert!(!room.record().is_noticed(amendment));
+}
+
+#[test]
+fn half_of_the_ballots_is_no_absolute_majority_and_leads_to_a_run_off() {
+    let (mut room, no) = running(&election(
+        &["oak", "elm", "fir", "yew"],
+        &json!({"majority": "absolute"}),
+    ));
+    room.attend(6, false);
+    let mut won = room.again();
+    won.decide(no, &["oak", "oak", "elm", "abstain", "abstain"]);
+    assert_eq!(elected(&won, no), ["oak"]);
+
+    assert_eq!(
+        room.decide(no, &["oak", "oak", "oak", "elm", "elm", "fir"]),
+        Outcome::NoConsensus
+    );
+    let narrows = json!({"narrows": no.to_string()});
+    assert_is(
+        &room
+            .submit(CHAIR, "Motion", &election(&["oak", "fir"], &narrows))
+            .unwrap_err(),
+        &OtherCandidates(no),
+    );
+    let run_off = room
+        .submit(CHAIR, "Motion", &election(&["oak", "elm"], &narrows))
+        .unwrap();
+    room.decide(run_off, &["elm"]);
+    assert_eq!(elected(&room, run_off), ["elm"]);
+}
+
+#[test]
+fn the_seat_stays_empty_if_none_of_these_wins() {
+    let (mut room, no) = running(&election(
+        &["oak", NONE_OPTION],
+        &json!({"none_of_these": true}),
+    ));
+    assert_ne!(
+        room.decide(no, &["oak", NONE_OPTION, NONE_OPTION]),
+        Outcome::Approved
+    );
+    assert!(elected(&room, no).is_empty());
+}
+
+#[test]
+fn a_withdrawal_keeps_the_notice_and_adds_no_candidate() {
+    let (mut room, no) = running(&election(&["oak", "elm", "fir"], &json!({})));
+    let narrows = json!({"narrows": no.to_string()});
+    assert_is(
+        &room
+            .submit(CHAIR, "Motion", &election(&["oak", "yew"], &narrows))
+            .unwrap_err(),
+        &OtherCandidates(no),
+    );
+    let copy = room
+        .submit(CHAIR, "Motion", &election(&["oak", "elm"], &narrows))
+        .unwrap();
+    assert!(room.record().is_noticed(copy));
+    assert_eq!(room.world.status(no), Status::Cancelled);
+}
+
+#[test]
+fn the_chair_and_a_witness_record_one_lot_after_a_tie() {
+    let (mut room, proposal) = running(&election(
+        &["oak", "elm", "fir"],
+        &json!({"tie": "undecided"}),
+    ));
+    let meeting = room.id;
+    let lot = |winner: &str| acts::RecordLot {
+        meeting,
+        proposal,
+        winners: vec![winner.to_owned()],
+    };
+    refuses(&room, CHAIR, lot("oak"), &NoTie(proposal));
+    room.decide(proposal, &["oak", "elm"]);
+    let certified = room.world.view(proposal).record.closed;
+    refuses(&room, CHAIR, lot("fir"), &LotOptions(1));
+    refuses(&room, 4, lot("oak"), &Preside);
+    room.act(CHAIR, lot("oak")).unwrap();
+    for (member, winner) in [(CHAIR, "oak"), (CHAIR, "elm"), (4, "elm"), (9, "oak")] {
+        refuses(&room, member, lot(winner), &LotWitness);
+    }
+    room.act(4, lot("oak")).unwrap();
+    refuses(&room, 5, lot("oak"), &LotRecorded);
+    assert_eq!(room.world.view(proposal).record.closed, certified);
+}

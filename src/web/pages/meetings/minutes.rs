@@ -1,0 +1,206 @@
+//! The minutes of a meeting, as they are written, signed and printed.
+
+use aegis_answers::meetings::{
+    self, AttendeeAnswer, ElectorChange, MeetingAnswer, MeetingStatus, MinutesAnswer,
+};
+use aegis_answers::proposals;
+use aegis_crypto::Digest;
+use aegis_explain::meeting::meeting_rules;
+use aegis_ledger::acts::{DraftMinutes, SignMinutes};
+use aegis_ledger::meetings::{NAME_SUBJECT, NOTES_SUBJECT};
+use aegis_ledger::{AgentId, LedgerTime, without_salt};
+use askama::Template;
+
+use super::form::{SigningButton, SigningForm, render};
+use super::note::record_of;
+use super::{ReaderRights, address_of};
+use crate::api::{Api, ApiError, read};
+use crate::moment::Moment;
+use crate::page::HtmlPage;
+use crate::pages::count::{CountView, VoteCount};
+use crate::pages::outcome::ProposalRow;
+use crate::pages::signed_form::refusal;
+use crate::people::Names;
+use crate::request::BrowserRequest;
+use crate::shell::Shell;
+
+#[derive(Template)]
+#[template(path = "meeting-minutes.html")]
+struct MinutesPage {
+    shell: Shell,
+    meeting: MeetingAnswer,
+    minutes: MinutesAnswer,
+    attendees: Vec<AttendeeAnswer>,
+    names: Names,
+    /// The number of ballots and of electors in the vote on the rules.
+    adoption: (u64, u64),
+    votes: Vec<MinutedVote>,
+    /// `None` unless the reader can write a draft.
+    draft: Option<SigningForm>,
+    sign: Option<SigningButton>,
+    refusal: Option<String>,
+}
+
+struct MinutedVote {
+    row: Vec<ProposalRow>,
+    closed_at: Option<LedgerTime>,
+    text: String,
+    count: Option<CountView>,
+    remarks: Vec<String>,
+}
+
+impl MinutesPage {
+    fn text(&self, subject: &str) -> Option<&str> {
+        let found = self
+            .minutes
+            .texts
+            .iter()
+            .find(|text| text.subject == subject);
+        found.map(|text| without_salt(&text.text))
+    }
+
+    fn notes(&self) -> Option<&str> {
+        self.text(NOTES_SUBJECT)
+    }
+
+    /// Returns a member's name, and says so if the signed one was another.
+    fn name(&self, id: &AgentId) -> String {
+        let is_signed = self
+            .minutes
+            .texts
+            .iter()
+            .any(|text| text.member == *id && text.subject == NAME_SUBJECT);
+        match is_signed || self.meeting.minutes.is_none() {
+            true => self.names.of(id).label(),
+            false => format!(
+                "{} (the name has changed or was erased since)",
+                self.names.of(id).label()
+            ),
+        }
+    }
+
+    fn change(&self, change: &ElectorChange) -> String {
+        let name = self.names.of(&change.agent_id).label();
+        match (change.before, change.after) {
+            (Some(before), Some(after)) => {
+                format!("The weight of {name} has changed from {before} to {after}.")
+            }
+            (_, Some(weight)) => {
+                format!("{name} has got the right to vote, with the weight {weight}.")
+            }
+            (_, None) => format!("{name} can no longer vote."),
+        }
+    }
+}
+
+async fn minuted(
+    api: &dyn Api,
+    meeting: &MeetingAnswer,
+    minutes: &MinutesAnswer,
+    id: &str,
+) -> Result<MinutedVote, ApiError> {
+    let proposal = read(api, proposals::READ.of(id)).await?;
+    let count = match VoteCount::read(api, &proposal).await? {
+        Some(count) if !count.results.hidden => {
+            Some(CountView::read(api, &proposal, &count).await?)
+        }
+        _ => None,
+    };
+    let mut remarks = record_of(api, meeting, &proposal).await?;
+    let reason = minutes.texts.iter().find(|text| text.subject == id);
+    remarks.extend(
+        reason.map(|reason| format!("The chair cancelled it: {}", without_salt(&reason.text))),
+    );
+    remarks.extend(
+        proposal
+            .state
+            .certified
+            .then(|| format!("The committee has certified the outcome of {id}.")),
+    );
+    Ok(MinutedVote {
+        closed_at: proposal.state.closed_at.map(|time| time.0),
+        text: proposal.description.clone(),
+        row: ProposalRow::read_all(api, vec![proposal]).await?,
+        count,
+        remarks,
+    })
+}
+
+fn random_salt() -> Result<Digest, ApiError> {
+    let mut bytes = [0; 32];
+    getrandom::fill(&mut bytes).map_err(|error| ApiError::unreadable("random numbers", &error))?;
+    Ok(Digest::from_bytes(bytes))
+}
+
+pub(super) async fn page(
+    api: &dyn Api,
+    shell: Shell,
+    meeting: MeetingAnswer,
+    request: &BrowserRequest<'_>,
+) -> Result<HtmlPage, ApiError> {
+    let id = meeting.meeting_id;
+    let minutes = read(api, meetings::MINUTES.of(id)).await?;
+    let mut attendees = read(api, meetings::ATTENDANCE.of(id)).await?.attendees;
+    let mut people = vec![&meeting.chair, &meeting.secretary];
+    people.extend(
+        meeting
+            .deputy
+            .iter()
+            .chain(meeting.notice.iter().map(|notice| &notice.by)),
+    );
+    people.extend(
+        attendees
+            .iter()
+            .map(|it| &it.agent_id)
+            .chain(minutes.changes.iter().map(|it| &it.agent_id)),
+    );
+    let names = Names::read(api, people).await?;
+    attendees.sort_by_cached_key(|it| names.of(&it.agent_id).label().to_lowercase());
+    let adoption = read(api, proposals::READ.of(meeting.rules.adopted_by))
+        .await?
+        .state;
+    let mut votes = Vec::new();
+    for item in &meeting.items {
+        votes.push(minuted(api, &meeting, &minutes, &item.proposal_id.to_string()).await?);
+    }
+    votes.sort_by_key(|vote| (vote.closed_at.is_none(), vote.closed_at));
+    let here = || format!("{}/minutes", address_of(&meeting));
+    let signers = meeting
+        .minutes
+        .as_ref()
+        .map_or(&[][..], |draft| &draft.signers);
+    let is_open = ReaderRights::of(&shell, &meeting).keeps_minutes
+        && meeting.status == MeetingStatus::Over
+        && signers.len() < 2;
+    let has_signed = signers
+        .iter()
+        .any(|signer| shell.reader.as_deref() == Some(signer.as_str()));
+    let unsigned = meeting.minutes.as_ref().filter(|_| is_open && !has_signed);
+    let draft = DraftMinutes {
+        meeting: id,
+        salt: random_salt()?,
+        notes: None,
+    };
+    let page = MinutesPage {
+        adoption: (adoption.votes.total, adoption.electorate_size.unwrap_or(0)),
+        draft: is_open.then(|| SigningForm::of_act(draft, here())),
+        sign: unsigned.map(|it| {
+            SigningForm::of_act(
+                SignMinutes {
+                    meeting: id,
+                    digest: it.digest,
+                },
+                here(),
+            )
+            .button("Sign the minutes")
+        }),
+        refusal: refusal(request),
+        votes,
+        names,
+        attendees,
+        minutes,
+        meeting,
+        shell,
+    };
+    Ok(render(&page, &page.shell))
+}
