@@ -133,6 +133,8 @@ simulate: deps ## Run a whole cluster in virtual time with the faults of SEED (d
 .PHONY: soak
 soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each; the clusters begin at SEED
 	AEGIS_SIM_SEEDS=$(or $(SEEDS),2000) cargo test --release -p aegis-sim --test it -- soak
+	AEGIS_SIM_SEEDS=$(or $(SEEDS),1000) cargo test $(DEV) --lib -- both_verifiers_agree
+	AEGIS_SIM_SEEDS=$(or $(SEEDS),100) cargo test $(DEV) --test it -- only_certified_sums
 	cargo build --release $(DEV) $(SIMULATION)
 	"$(CARGO_TARGET_DIR)/release/aegis-simulate" $(or $(SEED),1) --seeds $(or $(SEEDS),1000)
 
