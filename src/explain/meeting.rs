@@ -62,3 +62,31 @@ pub fn attendance(vote: &MeetingVote) -> String {
         ),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rules_without_a_quorum_or_a_notice_say_so() {
+        let mut rules = MeetingRules {
+            notice_days: 0,
+            quorum_share: Ratio::per_mille(0),
+            quorum_members: 0,
+            proxies: 0,
+            weighted: false,
+            only_noticed: false,
+            last_call_s: 30,
+        };
+        let lax = meeting_rules(&rules);
+        assert!(
+            lax[0].contains("without a period of notice")
+                && lax[1].starts_with("There is no quorum")
+        );
+        (rules.quorum_share, rules.quorum_members) = ("1/7".parse().unwrap(), 5);
+        assert_eq!(
+            meeting_rules(&rules)[1],
+            "A vote opens only if at least 1/7 of the members, and at least 5 members are present or represented."
+        );
+    }
+}

@@ -80,6 +80,7 @@ impl<'d> CheckedOperation<'d> {
             "votes" => "vote_1_1",
             "" => "index.html",
             "erasures" => "erasure_1",
+            "meetings" => &"0".repeat(64),
             _ => "prop_1",
         };
         path.replace("{id}", named)
