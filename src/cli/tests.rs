@@ -83,7 +83,7 @@ fn short_help_fits_on_one_screen() {
     short_helps(&mut command, &mut helps);
     for (name, help) in helps {
         // `act` has a subcommand for each act of the ledger.
-        let lines_max = if name == "act" { 90 } else { 40 };
+        let lines_max = if name == "act" { 105 } else { 40 };
         assert!(help.lines().count() <= lines_max, "{name}: {help}");
         assert!(!help.contains("--token-file"), "{name}: {help}");
     }

@@ -44,7 +44,7 @@ pub(crate) struct VerifyArgs {
     /// The bundle that `aegis proposals bundle` has written. Its ballots are verified and counted again
     #[arg(long, value_name = "FILE")]
     bundle: Option<PathBuf>,
-    /// The proof of a fork, from a mirror or from `aegis checkpoint --compare`
+    /// The proof of a fork, from a mirror or `aegis checkpoint --compare`
     ///
     /// The command names the seats that signed two histories
     #[arg(long, value_name = "FILE", requires = "genesis", conflicts_with_all = ["file", "bundle", "rule", "cluster_id"])]
@@ -54,7 +54,7 @@ pub(crate) struct VerifyArgs {
     /// All its decisions are counted again
     #[arg(long, value_name = "FOLDER", requires = "genesis", conflicts_with_all = ["file", "bundle", "fork", "committee_certificates"])]
     export: Option<PathBuf>,
-    /// The minutes of a meeting, from its page or from `GET /meetings/{id}/bundle`
+    /// The file with the minutes of a meeting, from its page
     ///
     /// The attendance, the proxies and the signatures are checked, and all votes are counted again
     #[arg(long, value_name = "FILE", requires = "genesis", conflicts_with_all = ["file", "bundle", "fork", "export", "committee_certificates"])]
@@ -130,7 +130,7 @@ pub(crate) struct TrustRoots {
     /// SHA-256 is the cluster's id
     #[arg(long, value_name = "FILE")]
     genesis: Option<PathBuf>,
-    /// The certificates of the decisions that changed the committee, if there were any
+    /// The certificates of the decisions that changed the committee, if any
     #[arg(long, value_name = "FILE", num_args = 1.., requires = "genesis")]
     committee_certificates: Vec<PathBuf>,
     /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust
