@@ -144,7 +144,7 @@ pub struct MeetingAnswer {
     pub present: u32,
     /// The vote that was opened last, or null.
     pub vote: Option<CurrentVote>,
-    /// When the chair ended the meeting, or null.
+    /// The time at which the chair ended the meeting, or null.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub ended_at: Option<Time>,
     /// The newest draft of the minutes, or null.
@@ -163,7 +163,7 @@ impl std::ops::Deref for MeetingAnswer {
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 #[schema(as = MeetingNotice)]
 pub struct NoticeAnswer {
-    /// When it was given.
+    /// The time at which it was given.
     #[schema(value_type = String, format = DateTime)]
     pub at: Time,
     /// The manager who gave it.

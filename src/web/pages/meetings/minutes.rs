@@ -13,7 +13,7 @@ use askama::Template;
 
 use super::form::{SigningButton, SigningForm, render};
 use super::note::record_of;
-use super::{ReaderRights, address_of};
+use super::ReaderRights;
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
@@ -164,7 +164,7 @@ pub(super) async fn page(
         votes.push(minuted(api, &meeting, &minutes, &item.proposal_id.to_string()).await?);
     }
     votes.sort_by_key(|vote| (vote.closed_at.is_none(), vote.closed_at));
-    let here = || format!("{}/minutes", address_of(&meeting));
+    let here = || format!("/meetings/{}/minutes", meeting.meeting_id);
     let signers = meeting
         .minutes
         .as_ref()
