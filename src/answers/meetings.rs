@@ -299,15 +299,18 @@ pub struct MinutesAnswer {
     pub changes_count: u64,
 }
 
-/// A member whose right to vote or whose weight has changed since the vote on the rules.
+/// A change of a member's right to vote or weight, between the vote on the rules and a vote of the meeting.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct ElectorChange {
     /// The member.
     #[schema(value_type = String)]
     pub agent_id: AgentId,
-    /// Its weight in the vote on the rules, or null if it could not vote.
+    /// The first vote to which the change applies.
+    #[schema(value_type = String)]
+    pub proposal_id: Text<ProposalNo>,
+    /// Its weight in the vote before that one, or null if it could not vote.
     pub before: Option<u32>,
-    /// Its weight in the meeting, or null if it could not vote.
+    /// Its weight in this vote, or null if it could not vote.
     pub after: Option<u32>,
 }
 

@@ -11,8 +11,9 @@ use std::num::ParseIntError;
 use aegis_answers::proposals::SECRET_VOTE;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use aegis_ledger::{
-    Approval, Document, FullResult, Method, NamedRule, Outcome, Ppb, Ratio,
-    SECRET_MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION,
+    Approval, Document, FullResult, Level, Method, NamedRule, Outcome, Ppb, ProposalNo,
+    ProposalSettings, Ratio, SECRET_MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION,
+    SECRET_TALLY_VERSION,
 };
 use serde::Deserialize;
 use serde::de::IgnoredAny;
@@ -42,6 +43,8 @@ pub struct DecisionTexts {
     result: ResultTexts,
     /// The approval rule that the document names.
     rule: Option<NamedRule>,
+    /// The motion, if the document is an amendment of one.
+    motion: Option<ProposalNo>,
     labels: OptionLabels,
     /// `None` if the result names no option as elected or tied.
     election: Option<ElectionOutcome>,
@@ -198,6 +201,7 @@ impl DecisionTexts {
     pub fn read(document: &str, result: &str) -> Result<Self, JsonError> {
         let texts: ResultTexts = from_slice_strict(result.as_bytes(), LIMITS)?;
         let labels = OptionLabels::of_document(document.as_bytes());
+        let parsed = Document::parse(document).ok();
         let rules = texts.rules.as_ref().filter(|rules| rules.names_winners());
         let election = rules.and_then(|rules| {
             let winners = FullResult::winners_in(result).ok()?;
@@ -208,7 +212,13 @@ impl DecisionTexts {
             result: texts,
             labels,
             election,
-            rule: Document::parse(document).ok().and_then(|it| it.rule()),
+            rule: parsed.as_ref().and_then(Document::rule),
+            motion: parsed.and_then(|it| {
+                ProposalSettings::read(it.settings.as_deref(), Level::LATEST)
+                    .ok()?
+                    .links
+                    .motion()
+            }),
         })
     }
 
@@ -327,8 +337,15 @@ impl DecisionTexts {
                 ),
             )
         });
-        chosen
+        let amends = self.motion.map(|motion| {
+            (
+                "amends",
+                format!("{motion}; this vote decides only the wording"),
+            )
+        });
+        amends
             .into_iter()
+            .chain(chosen)
             .chain(run_off)
             .chain(rest)
             .chain(majority)

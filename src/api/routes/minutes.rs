@@ -1,6 +1,6 @@
 //! The minutes of a meeting, and the file with which anybody verifies them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use aegis_answers::bundle::{MinutesHead, SaltedText, VERSION};
@@ -71,29 +71,25 @@ fn weights(archive: &dyn Archive, no: ProposalNo) -> Result<BTreeMap<AgentId, u3
         .collect())
 }
 
-/// Compares the electors of the vote on the rules with those of the meeting's last vote.
+/// Compares the electors of each vote of a meeting with those of the vote before it, or of the vote on the rules.
 fn changes(archive: &dyn Archive, meeting: &Meeting) -> Result<Vec<ElectorChange>, ArchiveError> {
-    let Some(vote) = meeting.vote else {
-        return Ok(Vec::new());
-    };
-    let (before, mut after) = (
-        weights(archive, meeting.basis.adopted_by)?,
-        weights(archive, vote.proposal)?,
-    );
-    let mut changes = Vec::new();
-    for (agent_id, weight) in before {
-        let (before, after) = (Some(weight), after.remove(&agent_id));
-        changes.extend((before != after).then_some(ElectorChange {
-            agent_id,
-            before,
-            after,
-        }));
+    let (mut earlier, mut changes) = (weights(archive, meeting.basis.adopted_by)?, Vec::new());
+    for entry in query::meeting_log(archive, meeting, 0..meeting.entries)? {
+        let MeetingEvent::OpenVote(vote) = entry.event else {
+            continue;
+        };
+        let later = weights(archive, vote.proposal)?;
+        for id in BTreeSet::from_iter(earlier.keys().chain(later.keys())) {
+            let (before, after) = (earlier.get(id).copied(), later.get(id).copied());
+            changes.extend((before != after).then(|| ElectorChange {
+                agent_id: id.clone(),
+                proposal_id: aegis_answers::Text(vote.proposal),
+                before,
+                after,
+            }));
+        }
+        earlier = later;
     }
-    changes.extend(after.into_iter().map(|(agent_id, weight)| ElectorChange {
-        agent_id,
-        before: None,
-        after: Some(weight),
-    }));
     Ok(changes)
 }
 

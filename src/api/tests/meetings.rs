@@ -140,6 +140,30 @@ async fn both_verifiers_accept_the_votes_of_a_meeting() {
     }
 }
 
+#[tokio::test]
+async fn the_minutes_name_a_member_who_was_a_reader_for_one_vote() {
+    let mut room = Room::planned(12, &json!({}));
+    let votes = ["First", "Second"].map(|title| room.submit(CHAIR, title, &json!({})).unwrap());
+    room.begin(1..=5);
+    for (no, role) in votes.into_iter().zip([Role::Reader, Role::Member]) {
+        let granted = acts::GrantRole { agent: id(9), role };
+        room.world
+            .act(Principal::Administrator, granted.into())
+            .unwrap();
+        room.decide(no, &["for"]);
+    }
+    let minutes = serving(&room)
+        .await
+        .read(&format!("/meetings/{}/minutes", room.id))
+        .await;
+    let [first, second] = votes.map(|no| no.to_string());
+    let expected = json!([
+        {"agent_id": id(9), "proposal_id": first, "before": 1, "after": null},
+        {"agent_id": id(9), "proposal_id": second, "before": null, "after": 1},
+    ]);
+    assert_eq!(minutes["changes"], expected);
+}
+
 fn alter<R: Record>(room: &mut Room, row_key: Vec<u8>, change: impl FnOnce(&mut R)) {
     let mut record = R::read(&room.world.tables, &row_key).unwrap().unwrap();
     change(&mut record);

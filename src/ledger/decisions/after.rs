@@ -201,6 +201,7 @@ impl Operation for Resume {
             PermissionSubject::Nothing,
             Reason::ResumeProposals,
         )?;
+        ledger.check_is_not_minuted(tx, no)?;
         let record = match ledger.undecrypted_vote(tx, no)? {
             Some(record) => record,
             None => ledger.proposal_in_status(tx, no, &[Status::Halted], Reason::Resumed)?,
@@ -677,7 +678,12 @@ impl Ledger {
     ) -> Result<(), ArchiveError> {
         self.release_key(tx, record.frozen.as_ref());
         if record.status != Status::Cancelled {
-            return self.close_again(tx, record, Outcome::Cancelled, None);
+            let last = record.closed.as_ref().map(|closed| closed.ordinal);
+            if self.committee.is_none() || last >= Some(self.certified_from) {
+                return self.close_again(tx, record, Outcome::Cancelled, None);
+            }
+            // A new closing would need a certificate, but the committee cannot recount ballots from before its founding.
+            self.move_to(tx, &mut record, Status::Cancelled);
         }
         record.next_at = None;
         tx.put(key::proposal(record.no), &record);

@@ -452,7 +452,7 @@ impl Ledger {
         let space = document
             .space
             .as_ref()
-            .filter(|_| document.meeting_rules().is_none());
+            .filter(|_| !self.core.level.has_meetings() || document.meeting_rules().is_none());
         self.policy_in(space, category)
     }
 

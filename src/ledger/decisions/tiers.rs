@@ -228,9 +228,15 @@ impl Ledger {
         {
             return Ok(windows);
         }
+        let settings = ProposalSettings::read(document.settings.as_deref(), self.core.level);
+        // The amount of an amended motion has counted for the author of the amendment, and is not the chair's.
+        let has_counted = settings
+            .as_ref()
+            .is_ok_and(|it| it.links.amendment.is_some());
         for set in &sets {
             let amount = set.amount_in(text)?;
             let window = Window::read(tx, document.space.as_ref(), set, &record.author, tx.time)?;
+            let window = window.filter(|_| !has_counted);
             required.extend(set.tier_of(amount, window.as_ref().map_or(0, Window::sum)));
             if let Some((mut window, amount)) = window.zip(amount.filter(|amount| *amount > 0)) {
                 if !window.add(record.no, amount) {
@@ -244,7 +250,6 @@ impl Ledger {
         {
             return Err(violation(TierFault::Unmet { required, demand }).into());
         }
-        let settings = ProposalSettings::read(document.settings.as_deref(), self.core.level);
         for required in required
             .into_iter()
             .filter(|_| settings.as_ref().is_ok_and(ProposalSettings::is_secret))

@@ -69,6 +69,12 @@ impl ItemLinks {
     pub fn motion(self) -> Option<ProposalNo> {
         self.amends.filter(|_| self.amendment.is_none())
     }
+
+    /// Returns the motion or the election of which this proposal is the chair's copy.
+    #[must_use]
+    pub fn original(self) -> Option<ProposalNo> {
+        self.amendment.and(self.amends).or(self.narrows)
+    }
 }
 
 /// Defines a JSON form from level 6 on. Refusals list the known fields, so each level keeps its own form.

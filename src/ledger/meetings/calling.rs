@@ -162,8 +162,7 @@ impl Ledger {
         tx: &Transaction<'_>,
         meeting: &Meeting,
     ) -> Result<(), CommandError> {
-        let rules = meeting_rules(&tx.with_changes(), meeting.basis.space.as_ref())?;
-        if rules.is_none_or(|rules| rules.voids(meeting)) {
+        if tx.is_void(meeting)? {
             return Err(MeetingFault::RulesChanged.violation().into());
         }
         match meeting.is_signed || self.committee.is_none() {

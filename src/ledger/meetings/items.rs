@@ -1,5 +1,7 @@
 //! The proposals for a meeting: motions, their amendments, and elections with fewer candidates.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use aegis_crypto::Digest;
 use aegis_crypto::claims::Step;
 use serde_json::Value;
@@ -7,6 +9,7 @@ use serde_json::value::RawValue;
 
 use super::state::Meeting;
 use super::tables::{AgendaItem, MeetingRecord};
+use crate::count::TieRule;
 use crate::documents::document::{Deadline, Document, read_document_text};
 use crate::documents::settings::{ItemLinks, ProposalSettings};
 use crate::memory::state::Ledger;
@@ -16,7 +19,7 @@ use crate::rules::meeting::MeetingRules;
 use crate::tables::archive::ArchiveError;
 use crate::tables::record::{ProposalRecord, key};
 use crate::tables::transaction::{CommandError, Transaction};
-use crate::types::counting::{CountingSettings, LaterCounting, NONE_OPTION};
+use crate::types::counting::{CountingSettings, NONE_OPTION};
 use crate::types::ids::{OptionId, ProposalNo};
 use crate::types::kinds::{Method, Outcome, ProposalType};
 use crate::types::lifecycle::Status;
@@ -87,6 +90,19 @@ pub(crate) fn check_fit(
     }
 }
 
+fn check_room_for_item(record: &MeetingRecord, is_official: bool) -> Result<(), Refusal> {
+    let max = if is_official {
+        ITEMS_MAX
+    } else {
+        ITEMS_OF_MEMBERS_MAX
+    };
+    let what = "proposals".to_owned();
+    match u32::try_from(record.items.len()).is_ok_and(|items| items < max) {
+        true => Ok(()),
+        false => Err(MeetingFault::Full { what, max }.violation()),
+    }
+}
+
 /// A proposal's text, document and settings.
 struct Wording {
     text: String,
@@ -129,26 +145,29 @@ impl Wording {
         )
     }
 
-    /// Returns true if the texts are the same, apart from the settings.
-    fn has_words_of(&self, other: &Self) -> bool {
-        type Fields<'t> = std::collections::BTreeMap<String, &'t RawValue>;
-        fn words(text: &str) -> Option<Vec<(String, &str)>> {
-            let mut fields: Fields<'_> = serde_json::from_str(text).ok()?;
-            let mut metadata: Fields<'_> =
-                serde_json::from_str(fields.remove("metadata")?.get()).ok()?;
-            metadata.remove("aegis");
-            let metadata = metadata
-                .into_iter()
-                .map(|(name, value)| (format!("metadata.{name}"), value));
-            Some(
-                fields
-                    .into_iter()
-                    .chain(metadata)
-                    .map(|(name, value)| (name, value.get()))
-                    .collect(),
-            )
+    /// Returns true if the texts are the same, apart from the settings and from fields like `content.alternatives`.
+    fn has_words_of(&self, other: &Self, ignored: &[&str]) -> bool {
+        type Fields<'t> = BTreeMap<String, &'t RawValue>;
+        fn words<'t>(text: &'t str, ignored: &[&str]) -> Option<BTreeMap<Vec<String>, &'t str>> {
+            let mut words = BTreeMap::new();
+            for (name, value) in serde_json::from_str::<Fields<'t>>(text).ok()? {
+                let inner = serde_json::from_str::<Fields<'t>>(value.get()).ok();
+                match inner.filter(|_| ["metadata", "content"].contains(&name.as_str())) {
+                    Some(inner) => words.extend(
+                        inner
+                            .into_iter()
+                            .map(|(field, value)| (vec![name.clone(), field], value.get())),
+                    ),
+                    None => words.extend([(vec![name], value.get())]),
+                }
+            }
+            let is_at = |path: &[String], field: &str| path.iter().eq(field.split('.'));
+            words.retain(|path, _| {
+                !is_at(path, "metadata.aegis") && !ignored.iter().any(|it| is_at(path, it))
+            });
+            Some(words)
         }
-        words(&self.text) == words(&other.text)
+        words(&self.text, ignored) == words(&other.text, ignored)
     }
 }
 
@@ -185,8 +204,8 @@ impl Ledger {
             Digest::of(text),
         );
         let is_official = self.is_manager(author) || record.meeting.presides(author);
-        self.check_room_for_item(tx, &record, digest, is_official)?;
-        if links.amendment.or(links.narrows).is_some() {
+        check_room_for_item(&record, is_official)?;
+        if links.original().is_some() {
             record
                 .meeting
                 .check_presides(author)
@@ -224,6 +243,7 @@ impl Ledger {
                 return Err(Refusal::invalid(FIELD, fault).into());
             }
         };
+        self.check_is_only_vote(tx, &record, digest, links)?;
         record.items.push(AgendaItem {
             proposal: no,
             digest,
@@ -246,35 +266,60 @@ impl Ledger {
         }))
     }
 
-    /// Also refuses the text of another proposal, since the notice would cover a second vote on it.
-    fn check_room_for_item(
+    /// Fails if the meeting has another vote on the same text, or on a copy of it. The notice would cover both.
+    fn check_is_only_vote(
         &self,
         tx: &Transaction<'_>,
         record: &MeetingRecord,
         digest: Digest,
-        is_official: bool,
+        links: ItemLinks,
     ) -> Result<(), CommandError> {
-        for same in record.items.iter().filter(|item| item.digest == digest) {
-            if same.replaced_by.is_some()
-                || self.stored_proposal(tx, same.proposal)?.status != Status::Cancelled
+        let source = |links: ItemLinks| record.item(links.original()?);
+        let sources = Vec::from_iter(std::iter::successors(source(links), |item| {
+            source(item.links)
+        }));
+        let first = sources.last().map_or(digest, |item| item.digest);
+        let mut related = BTreeSet::new();
+        for item in &record.items {
+            let no = item.proposal;
+            if item.digest != first
+                && item
+                    .links
+                    .original()
+                    .is_none_or(|it| !related.contains(&it))
             {
-                return Err(MeetingFault::Twice(same.proposal).violation().into());
+                continue;
+            }
+            related.insert(no);
+            if sources.iter().any(|source| source.proposal == no) {
+                continue;
+            }
+            if self.stored_proposal(tx, no)?.status != Status::Cancelled {
+                return Err(MeetingFault::Twice(no).violation().into());
+            }
+            // A cancellation must not rid a motion of its amendment.
+            if let Some(passed) = self
+                .passed_amendment(tx, record, no)?
+                .filter(|_| sources.is_empty())
+            {
+                return Err(MeetingFault::Amended(passed).violation().into());
             }
         }
-        let max = if is_official {
-            ITEMS_MAX
-        } else {
-            ITEMS_OF_MEMBERS_MAX
-        };
-        match u32::try_from(record.items.len()).is_ok_and(|items| items < max) {
-            true => Ok(()),
-            false => Err(MeetingFault::Full {
-                what: "proposals".to_owned(),
-                max,
+        Ok(())
+    }
+
+    fn passed_amendment(
+        &self,
+        tx: &Transaction<'_>,
+        record: &MeetingRecord,
+        motion: ProposalNo,
+    ) -> Result<Option<ProposalNo>, CommandError> {
+        for amendment in record.amendments_of(motion) {
+            if self.result_of(tx, amendment)? == Some(Outcome::Approved) {
+                return Ok(Some(amendment));
             }
-            .violation()
-            .into()),
         }
+        Ok(None)
     }
 
     /// Returns the motion if its notice covers the amendment, which it does unless the amendment reaches a higher tier.
@@ -321,9 +366,8 @@ impl Ledger {
             return Err(MeetingFault::NotAmendable(motion).violation().into());
         }
         let amendment = Wording::read(tx, no)?;
-        match copy.has_words_of(&amendment)
-            && copy.is_decided_like(&amendment, copy.settings.counting)
-        {
+        let settings = |it: &Wording| (it.settings.results, it.settings.counting);
+        match copy.has_words_of(&amendment, &[]) && settings(copy) == settings(&amendment) {
             true => Ok(()),
             false => Err(MeetingFault::OtherWording(no).violation().into()),
         }
@@ -339,53 +383,41 @@ impl Ledger {
     ) -> Result<(), CommandError> {
         let proposal = self.item_of(tx, record, no)?;
         let election = Wording::read(tx, no)?;
-        let (own, theirs) = (copy.settings.counting, election.settings.counting);
-        // The candidates must be able to lose, so one who is left stands against "none of these".
-        let none_of_these = theirs.later.none_of_these;
-        let mut counting = CountingSettings {
-            later: LaterCounting {
-                none_of_these,
-                ..own.later
-            },
-            ..own
-        };
-        let candidates = copy.document.options.iter().map(|option| &option.id);
-        let candidates =
-            candidates.filter(|id| !own.later.none_of_these || id.as_str() != NONE_OPTION);
-        let were_standing = candidates
-            .clone()
-            .all(|id| copy.label_of(id) == election.label_of(id));
-        let is_narrower = if self.is_unopened(no) || proposal.status == Status::Cancelled {
-            own.seats <= theirs.seats
-        } else {
+        let (own, mut expected) = (copy.settings.counting, election.settings.counting);
+        let is_candidate = |id: &&OptionId| !own.later.none_of_these || id.as_str() != NONE_OPTION;
+        let options = &copy.document.options;
+        let candidates = Vec::from_iter(options.iter().filter(|it| is_candidate(&&it.id)));
+        let mut are_left = candidates.iter().all(|it| {
+            election.document.options.contains(it)
+                && copy.label_of(&it.id) == election.label_of(&it.id)
+        });
+        let mut choices_max = u32::try_from(options.len()).unwrap_or(u32::MAX);
+        expected.seats = expected.seats.min(choices_max);
+        if !self.is_unopened(no) && proposal.status != Status::Cancelled {
             let result = self.final_result(tx, &proposal)?.unwrap_or_default();
-            (counting.tie, counting.later.majority) = (theirs.tie, theirs.later.majority);
-            let run_off = result
-                .run_off
-                .iter()
-                .filter(|id| !none_of_these || id.as_str() != NONE_OPTION);
-            let mut run_off: Vec<_> = run_off.collect();
-            run_off.sort_unstable();
-            own.seats == theirs.seats.saturating_sub(result.elected) && candidates.eq(run_off)
-        };
-        (counting.seats, counting.choose) = (theirs.seats, theirs.choose);
-        let (words, earlier) = (&copy.document, &election.document);
-        let is_first = !record
-            .items
-            .iter()
-            .any(|it| it.links.narrows == Some(no) && it.cancelled_by.is_none());
-        let has_same_texts = (&words.title, &words.description, words.category)
-            == (&earlier.title, &earlier.description, earlier.category);
-        if !were_standing
-            || !is_narrower
-            || !is_first
-            || !has_same_texts
-            || words.options.is_empty()
+            let run_off = BTreeSet::from_iter(result.run_off.iter().filter(is_candidate));
+            are_left &= candidates.iter().map(|it| &it.id).eq(run_off);
+            // The chair has seen the first count, so a run-off leaves no setting to choose.
+            choices_max = choices_max.min(
+                election
+                    .settings
+                    .counting
+                    .seats
+                    .saturating_sub(result.elected),
+            );
+            (expected.seats, expected.tie, expected.later.majority) =
+                (choices_max, TieRule::Undecided, None);
+        }
+        expected.choose = expected.choose.map(|limit| limit.min(choices_max));
+        // The candidates must be able to lose, so one who is left stands against "none of these".
+        expected.later.none_of_these |= candidates.len() < 2;
+        if candidates.is_empty()
+            || !are_left
+            || !copy.has_words_of(&election, &["options", "content.alternatives"])
         {
             return Err(MeetingFault::OtherCandidates(no).violation().into());
         }
-        match copy.is_decided_like(&election, counting) && own.later.none_of_these >= none_of_these
-        {
+        match (copy.settings.results, own) == (election.settings.results, expected) {
             true => Ok(()),
             false => Err(MeetingFault::OtherSettings(no).violation().into()),
         }
@@ -416,19 +448,11 @@ impl Ledger {
         if let Some(motion) = motion.filter(|motion| !self.is_unopened(*motion)) {
             return Err(MeetingFault::NotAmendable(motion).violation().into());
         }
-        for amendment in record
-            .items
-            .iter()
-            .filter(|item| item.links.motion() == Some(no))
-        {
-            let amendment = amendment.proposal;
-            if self.is_unopened(amendment)
-                || self.result_of(tx, amendment)? == Some(Outcome::Approved)
-            {
-                return Err(MeetingFault::Amended(amendment).violation().into());
-            }
+        let pending = record.amendments_of(no).find(|it| self.is_unopened(*it));
+        match self.passed_amendment(tx, record, no)?.or(pending) {
+            Some(amendment) => Err(MeetingFault::Amended(amendment).violation().into()),
+            None => Ok(()),
         }
-        Ok(())
     }
 
     pub(crate) fn enter_item(
@@ -455,7 +479,7 @@ impl Ledger {
         Ok(id.map(|id| tx.meeting(id)).transpose()?.flatten())
     }
 
-    /// Refuses the steps that only the chair takes. An author can withdraw an unopened proposal that the notice has not named.
+    /// Refuses the steps that only the chair takes, and the execution of an amendment.
     pub(crate) fn check_step_in_meeting(
         &self,
         tx: &Transaction<'_>,
@@ -463,27 +487,57 @@ impl Ledger {
         proposal: &ProposalRecord,
         step: Step,
     ) -> Result<(), CommandError> {
-        let fault = match step {
-            Step::Open => MeetingFault::ChairOpens,
-            Step::Cancel => MeetingFault::ChairCancels,
-            Step::Review | Step::Tally | Step::Execute => return Ok(()),
-        };
         let Some(record) = self.meeting_of_item(tx, proposal.no)? else {
             return Ok(());
         };
-        let is_withdrawal = proposal.author == *by && self.is_withdrawable(&record, proposal.no);
-        match step == Step::Cancel
-            && (is_withdrawal || self.spaces.is_deleted(record.meeting.basis.space.as_ref()))
+        let motion = record
+            .item(proposal.no)
+            .and_then(|item| item.links.motion());
+        let fault = match (step, motion) {
+            (Step::Open, _) => MeetingFault::ChairOpens,
+            (Step::Cancel, _) if !self.is_cancellable(tx, &record, by, proposal)? => {
+                MeetingFault::ChairCancels
+            }
+            (Step::Execute, Some(motion)) => MeetingFault::OnlyWording(motion),
+            _ => return Ok(()),
+        };
+        Err(fault.violation().into())
+    }
+
+    /// Returns true if the usual rules say who can cancel a proposal, since no vote of the meeting depends on it.
+    fn is_cancellable(
+        &self,
+        tx: &Transaction<'_>,
+        record: &MeetingRecord,
+        by: &Principal,
+        proposal: &ProposalRecord,
+    ) -> Result<bool, ArchiveError> {
+        let meeting = &record.meeting;
+        let is_left =
+            *by == Principal::Administrator || meeting.is_over(tx.time) || tx.is_void(meeting)?;
+        Ok((is_left && self.is_unopened(proposal.no))
+            || (proposal.author == *by && self.is_withdrawable(record, proposal.no))
+            || self.spaces.is_deleted(meeting.basis.space.as_ref()))
+    }
+
+    /// Fails if the minutes of a meeting name the last closing of a vote, which must therefore stay the last.
+    pub(crate) fn check_is_not_minuted(
+        &self,
+        tx: &Transaction<'_>,
+        no: ProposalNo,
+    ) -> Result<(), CommandError> {
+        match self
+            .meeting_of_item(tx, no)?
+            .is_some_and(|it| it.meeting.minutes.is_some())
         {
-            true => Ok(()),
-            false => Err(fault.violation().into()),
+            true => Err(MeetingFault::Over.violation().into()),
+            false => Ok(()),
         }
     }
 
     fn is_withdrawable(&self, record: &MeetingRecord, no: ProposalNo) -> bool {
         let is_own = |item: &AgendaItem| {
-            !record.meeting.has_named(item.digest)
-                && item.links.amendment.or(item.links.narrows).is_none()
+            !record.meeting.has_named(item.digest) && item.links.original().is_none()
         };
         self.is_unopened(no) && record.item(no).is_some_and(is_own)
     }

@@ -16,18 +16,21 @@ use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
 use crate::types::ids::{AgentId, LedgerTime, ProposalNo, SpaceId};
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AdoptedRules {
     pub rules: MeetingRules,
     pub proposal: ProposalNo,
-    pub since: LedgerTime,
+    /// The decisions on earlier rules, each with the time at which others have replaced them.
+    pub earlier: Vec<(ProposalNo, LedgerTime)>,
 }
 
 impl AdoptedRules {
-    /// Returns true if these rules have replaced those of a meeting before its start, so that it cannot take place.
+    /// Returns true if other rules have replaced those of a meeting before its start, so that it cannot take place.
     #[must_use]
     pub fn voids(&self, meeting: &Meeting) -> bool {
-        self.proposal != meeting.basis.adopted_by && self.since < meeting.plan.starts_at
+        let mut earlier = self.earlier.iter();
+        earlier
+            .any(|(no, until)| *no == meeting.basis.adopted_by && *until < meeting.plan.starts_at)
     }
 }
 
@@ -60,6 +63,13 @@ impl MeetingRecord {
 
     pub(super) fn item_mut(&mut self, no: ProposalNo) -> Option<&mut AgendaItem> {
         self.items.iter_mut().find(|item| item.proposal == no)
+    }
+
+    pub(super) fn amendments_of(&self, motion: ProposalNo) -> impl Iterator<Item = ProposalNo> {
+        let items = self.items.iter();
+        items
+            .filter(move |item| item.links.motion() == Some(motion))
+            .map(|item| item.proposal)
     }
 
     /// Returns true if the notice has named a proposal, or one from which it derives.
@@ -216,16 +226,25 @@ impl Transaction<'_> {
         proposal: ProposalNo,
         rules: MeetingRules,
     ) -> Result<(), ArchiveError> {
-        let (space, since) = (self.space_of(proposal)?, self.time);
+        let space = self.space_of(proposal)?;
+        let replaced = meeting_rules(&self.with_changes(), space.as_ref())?;
+        let earlier = replaced.map_or_else(Vec::new, |it| {
+            [it.earlier, vec![(it.proposal, self.time)]].concat()
+        });
         self.put(
             key::of_space(space.as_ref()),
             &AdoptedRules {
                 rules,
                 proposal,
-                since,
+                earlier,
             },
         );
         Ok(())
+    }
+
+    pub(super) fn is_void(&self, meeting: &Meeting) -> Result<bool, ArchiveError> {
+        let rules = meeting_rules(&self.with_changes(), meeting.basis.space.as_ref())?;
+        Ok(rules.is_none_or(|rules| rules.voids(meeting)))
     }
 
     pub(super) fn meeting(&self, id: Digest) -> Result<Option<MeetingRecord>, ArchiveError> {

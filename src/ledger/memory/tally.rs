@@ -434,42 +434,42 @@ mod tests {
     }
 
     proptest! {
-           #[test]
-           fn a_settled_tally_has_only_one_possible_outcome(
-               policy in policy(),
-               method in 0usize..3,
-               absent in proptest::option::of(1u64..=3),
-               cast in proptest::collection::vec((0usize..3, 1u64..4), 0..4),
-               left in proptest::collection::vec(1u64..4, 0..4),
-           ) {
-               let mut tally = Tally::default();
-               for (choice, power) in &cast {
-                   tally.add(Choice::ALL[*choice], Ppb(*power));
-               }
-               let electorate_size = (cast.len() + left.len()) as u64;
-               let rules = TallyRules {
-                   policy: &policy,
-                   method: Method::ALL[method],
-    silent: Default::default(),
-                   threshold: policy.threshold,
-                   is_threshold_raised: false,
-                   electorate_size,
-                   power_total: tally.power_cast() + u128::from(left.iter().sum::<u64>()),
-                   absent: absent.map(|thirds| Ratio::new(thirds, 3).unwrap()),
-                   quorum_required: policy.quorum_of(electorate_size, None),
-                   critical: false,
-                   round: 1,
-                   max_rounds: 1,
-               };
-               let outstanding = OutstandingVotes {
-                   heads: left.len() as u64,
-                   power: left.iter().map(|p| u128::from(*p)).sum(),
-                   trusted: 0,
-               };
-               let left: Vec<_> = left.into_iter().map(Ppb).collect();
-               let mut seen = Vec::new();
-               reachable(tally, &rules, &left, &mut seen);
-               prop_assert_eq!(tally.is_settled(&rules, outstanding), seen.len() == 1, "{:?}", seen);
-           }
-       }
+        #[test]
+        fn a_settled_tally_has_only_one_possible_outcome(
+            policy in policy(),
+            method in 0usize..3,
+            absent in proptest::option::of(1u64..=3),
+            cast in proptest::collection::vec((0usize..3, 1u64..4), 0..4),
+            left in proptest::collection::vec(1u64..4, 0..4),
+        ) {
+            let mut tally = Tally::default();
+            for (choice, power) in &cast {
+                tally.add(Choice::ALL[*choice], Ppb(*power));
+            }
+            let electorate_size = (cast.len() + left.len()) as u64;
+            let rules = TallyRules {
+                policy: &policy,
+                method: Method::ALL[method],
+                silent: Default::default(),
+                threshold: policy.threshold,
+                is_threshold_raised: false,
+                electorate_size,
+                power_total: tally.power_cast() + u128::from(left.iter().sum::<u64>()),
+                absent: absent.map(|thirds| Ratio::new(thirds, 3).unwrap()),
+                quorum_required: policy.quorum_of(electorate_size, None),
+                critical: false,
+                round: 1,
+                max_rounds: 1,
+            };
+            let outstanding = OutstandingVotes {
+                heads: left.len() as u64,
+                power: left.iter().map(|p| u128::from(*p)).sum(),
+                trusted: 0,
+            };
+            let left: Vec<_> = left.into_iter().map(Ppb).collect();
+            let mut seen = Vec::new();
+            reachable(tally, &rules, &left, &mut seen);
+            prop_assert_eq!(tally.is_settled(&rules, outstanding), seen.len() == 1, "{:?}", seen);
+        }
+    }
 }

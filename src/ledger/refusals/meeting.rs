@@ -65,7 +65,7 @@ pub enum MeetingFault {
     Unfit(String),
     #[error("it must be the latest end of the meeting, {}", .0.rfc3339())]
     Deadline(LedgerTime),
-    #[error("{0} has the same text, and a meeting votes on a text only once")]
+    #[error("{0} has the same text or is a copy of it, and a meeting votes on a text only once")]
     Twice(ProposalNo),
     #[error("{0} is not a proposal for this meeting")]
     Foreign(ProposalNo),
@@ -125,4 +125,6 @@ pub enum MeetingFault {
     Misplaced,
     #[error("the entry lacks a valid signature of its author")]
     Signature,
+    #[error("this amendment has decided only the wording of {0}, so there is nothing to carry out")]
+    OnlyWording(ProposalNo),
 }

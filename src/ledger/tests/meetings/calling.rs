@@ -43,6 +43,11 @@ fn new_rules_call_off_a_meeting_that_has_not_started() {
     });
     room.world.adopt_rules(1..=5, &json!({"quorum_members": 5}));
     refuses(&room, CHAIR, room.notice(), &RulesChanged);
+    let called_off = room.record().meeting;
+    room.world.now = starts_at.0;
+    room.world.adopt_rules(1..=5, &json!({"quorum_members": 4}));
+    let newest = query::meeting_rules(&room.world.tables, None).unwrap();
+    assert!(newest.unwrap().voids(&called_off));
 }
 
 #[test]

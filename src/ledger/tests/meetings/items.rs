@@ -2,6 +2,7 @@
 
 use aegis_ledger::MeetingFault::*;
 use aegis_ledger::*;
+use aegis_testkit::agent;
 use aegis_testkit::room::*;
 use serde_json::{Value, json};
 
@@ -55,6 +56,14 @@ fn an_amendment_comes_first_and_its_exact_wording_replaces_the_motion() {
         &OtherWording(amendment),
     );
     assert_is(&room.submit(4, "Better", &amended).unwrap_err(), &Preside);
+    let mut shed = room.again();
+    cancel(&mut shed, motion);
+    assert_is(
+        &shed.submit(CHAIR, "Motion", &json!({})).unwrap_err(),
+        &Amended(amendment),
+    );
+    let executed = take_step(&mut room.again(), agent(4), amendment, Step::Execute);
+    assert_is(&executed.unwrap_err(), &OnlyWording(motion));
     let copy = room.submit(CHAIR, "Better", &amended).unwrap();
     let record = room.record();
     assert_eq!(record.item(motion).unwrap().replaced_by, Some(copy));
@@ -88,7 +97,12 @@ fn half_of_the_ballots_is_no_absolute_majority_and_leads_to_a_run_off() {
         room.decide(no, &["oak", "oak", "oak", "elm", "elm", "fir"]),
         Outcome::NoConsensus
     );
-    let narrows = json!({"narrows": no.to_string()});
+    let favouring = election(&["oak", "elm"], &json!({"narrows": no.to_string()}));
+    assert_is(
+        &room.submit(CHAIR, "Motion", &favouring).unwrap_err(),
+        &OtherSettings(no),
+    );
+    let narrows = json!({"narrows": no.to_string(), "tie": "undecided"});
     assert_is(
         &room
             .submit(CHAIR, "Motion", &election(&["oak", "fir"], &narrows))
@@ -156,4 +170,82 @@ fn the_chair_and_a_witness_record_one_lot_after_a_tie() {
     room.act(4, lot("oak")).unwrap();
     refuses(&room, 5, lot("oak"), &LotRecorded);
     assert_eq!(room.world.view(proposal).record.closed, certified);
+}
+
+fn take_step(
+    room: &mut Room,
+    by: Principal,
+    proposal: ProposalNo,
+    step: Step,
+) -> Result<Receipt, Refusal> {
+    room.world.act(by, Ordered::Step { proposal, step })
+}
+
+fn cancel(room: &mut Room, no: ProposalNo) {
+    room.act(CHAIR, room.cancelling(no, None)).unwrap();
+    room.world.certify_waiting();
+}
+
+#[test]
+fn a_cancelled_election_gives_the_chair_no_second_try() {
+    let ballot = election(&["oak", "elm", "fir"], &json!({}));
+    let (mut room, first) = running(&ballot);
+    cancel(&mut room, first);
+    let again = room.submit(CHAIR, "Motion", &ballot).unwrap();
+    room.decide(again, &["oak"]);
+    let without_winner = election(&["elm", "fir"], &json!({"narrows": first.to_string()}));
+    assert_is(
+        &room.submit(CHAIR, "Motion", &without_winner).unwrap_err(),
+        &Twice(again),
+    );
+}
+
+#[test]
+fn a_copy_of_an_election_changes_only_its_candidates() {
+    let (mut room, no) = running(&election(
+        &["oak", "elm", "fir", "yew"],
+        &json!({"seats": 2}),
+    ));
+    let copy = |seats: u32| {
+        election(
+            &["oak", "elm", "fir"],
+            &json!({"narrows": no.to_string(), "seats": seats}),
+        )
+    };
+    assert_is(
+        &room.submit(CHAIR, "Motion", &copy(1)).unwrap_err(),
+        &OtherSettings(no),
+    );
+    for (field, value) in [
+        ("content", json!({"term": "for life"})),
+        ("justification", json!("Why not")),
+    ] {
+        let mut changed = copy(2);
+        changed[field] = value;
+        assert_is(
+            &room.submit(CHAIR, "Motion", &changed).unwrap_err(),
+            &OtherCandidates(no),
+        );
+    }
+    room.submit(CHAIR, "Motion", &copy(2)).unwrap();
+}
+
+#[test]
+fn a_noticed_proposal_can_be_cancelled_as_usual_once_its_meeting_is_over() {
+    let (mut room, no) = running(&json!({}));
+    assert_is(
+        &take_step(&mut room.again(), agent(CHAIR), no, Step::Cancel).unwrap_err(),
+        &ChairCancels,
+    );
+    take_step(
+        &mut room.again(),
+        Principal::Administrator,
+        no,
+        Step::Cancel,
+    )
+    .unwrap();
+    room.act(CHAIR, acts::EndMeeting { meeting: room.id })
+        .unwrap();
+    take_step(&mut room, agent(CHAIR), no, Step::Cancel).unwrap();
+    assert_eq!(room.world.status(no), Status::Cancelled);
 }

@@ -13,7 +13,7 @@ use askama::Template;
 
 use super::form::{SigningButton, SigningForm, render};
 use super::note::record_of;
-use super::ReaderRights;
+use super::{ReaderRights, address_of};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
@@ -80,15 +80,18 @@ impl MinutesPage {
     }
 
     fn change(&self, change: &ElectorChange) -> String {
-        let name = self.names.of(&change.agent_id).label();
+        let (name, vote) = (
+            self.names.of(&change.agent_id).label(),
+            change.proposal_id.to_string(),
+        );
         match (change.before, change.after) {
             (Some(before), Some(after)) => {
-                format!("The weight of {name} has changed from {before} to {after}.")
+                format!("From {vote} on, the weight of {name} was {after} instead of {before}.")
             }
             (_, Some(weight)) => {
-                format!("{name} has got the right to vote, with the weight {weight}.")
+                format!("From {vote} on, {name} could vote, with the weight {weight}.")
             }
-            (_, None) => format!("{name} can no longer vote."),
+            (_, None) => format!("From {vote} on, {name} could not vote."),
         }
     }
 }
