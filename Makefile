@@ -35,7 +35,7 @@ run: ports steps build ## Build, start four nodes in ./data and certify 16 votes
 
 .PHONY: test
 test: deps test-deps ## Run all tests
-	cargo test $(DEV)
+	scripts/test $(DEV)
 
 .PHONY: test-levels
 test-levels: deps ## Run the tests of the ledger and the API at each released level
@@ -92,6 +92,10 @@ reference: deps ## Write docs/reference/commands from the help texts
 bundles: test-deps ## Write src/web/bundles from the scripts of the pages and the JavaScript client
 	rm -rf src/web/bundles
 	scripts/bundles src/web/bundles
+
+.PHONY: languages
+languages: deps ## Check the catalogues in src/language/catalogues
+	cargo test -p aegis-language
 
 .PHONY: lint
 lint: deps test-deps chart-check ## Check formatting, and lint Rust, Python, JavaScript, shell scripts and the chart; changes no file

@@ -117,7 +117,7 @@ pub(super) fn with_effect(
 ) -> Value {
     let effect = match effect {
         DocumentEffect::Signer(_) => Some(effect.text()),
-        _ => effect.remark(),
+        _ => effect.remark().map(|remark| remark.to_string()),
     };
     if let Some(shown) = shown.as_object_mut() {
         shown.append(&mut views::filled(

@@ -6,6 +6,7 @@ use aegis_answers::proposals::Proposal;
 use aegis_answers::votes::VoteEntry;
 use aegis_answers::{Time, exact_json};
 use aegis_explain::{ElectionOutcome, SECRET_VOTE};
+use aegis_language::Text;
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, Standing};
 use serde_json::{Map, Value, json, to_string};
@@ -69,7 +70,7 @@ pub(super) fn proposal(proposal: &Proposal) -> Map<String, Value> {
         "winner": state.winner,
         "elected": Some(&state.elected).filter(|_| state.seats() > 1),
         "tied": state.tied,
-        "result": ElectionOutcome::of(proposal).map(|outcome| outcome.sentences().join(" ")),
+        "result": ElectionOutcome::of(proposal).map(|outcome| Text::paragraph(outcome.sentences())),
         "passing_since": state.passing_since.filter(|_| is_open),
         "opens_at": state.opens_at.filter(|_| is_open),
         "until": state.voting_deadline.filter(|_| is_open),

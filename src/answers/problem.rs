@@ -1,5 +1,6 @@
 //! The problem document, with which nodes refuse requests.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
@@ -33,6 +34,13 @@ pub struct ProblemDocument {
     #[serde(default)]
     #[schema(required = true)]
     pub code: String,
+    /// The exact reason of a refusal that members can meet on the pages, for programs and for translations. Reasons never
+    /// change, but more are added.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+    /// The values that belong to `reason`. Times are in RFC 3339, and a name that ends in `_s` has seconds.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub arguments: BTreeMap<String, String>,
     /// Only with `stale_seq` and `already_voted`. With `stale_seq`, the last `seq` that was used with the key; with
     /// `already_voted`, the `seq` of the recorded ballot. Sign again with a greater `seq`.
     #[serde(skip_serializing_if = "Option::is_none")]

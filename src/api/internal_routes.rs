@@ -2,12 +2,14 @@
 //! and limits, and are logged like other requests.
 
 use aegis_http::RequestSource;
+use aegis_web::ProblemReason;
 use axum::Router;
 use axum::body::{Body, Bytes};
 use http::header::{AUTHORIZATION, CONTENT_TYPE};
 use http::request::Parts;
 use http::{HeaderName, HeaderValue, Method, Request, Response, StatusCode};
 use http_body_util::{BodyExt as _, Limited};
+use serde::Deserialize as _;
 use serde_json::Value;
 use tower::ServiceExt as _;
 
@@ -23,12 +25,13 @@ const IDEMPOTENCY_KEY: HeaderName = HeaderName::from_static("idempotency-key");
 #[derive(Clone)]
 pub(crate) struct InternalRoutes(pub(crate) Router);
 
-/// The request failed: the status, `detail` and `code` of the problem document.
+/// The request failed: the status and the fields of the problem document.
 #[derive(Debug)]
 pub(crate) struct OperationError {
     pub(crate) status: StatusCode,
     pub(crate) detail: String,
     pub(crate) code: String,
+    pub(crate) reason: Option<ProblemReason>,
 }
 
 impl InternalRoutes {
@@ -104,6 +107,7 @@ impl OperationError {
             status: StatusCode::BAD_REQUEST,
             detail: detail.into(),
             code: "invalid_request".to_owned(),
+            reason: None,
         }
     }
 }
@@ -129,5 +133,6 @@ async fn read_answer(response: Response<Body>, bytes_max: usize) -> Result<Bytes
         status,
         detail: text("detail"),
         code: text("code"),
+        reason: ProblemReason::deserialize(&answer).ok(),
     })
 }

@@ -10,6 +10,7 @@ use std::time::Duration;
 use aegis_answers::{Raw, Target};
 use aegis_http::body::BodyRule;
 use aegis_http::{Holder, RequestSource, body};
+use aegis_language::Language;
 use aegis_web::{Api, ApiError, BrowserRequest, HtmlPage, LogoFile};
 use axum::body::Body;
 use axum::extract::Request;
@@ -55,6 +56,11 @@ impl Pages {
             Ok(None) => {}
             Ok(Some(redirect)) => return respond(redirect),
             Err(problem) => return problem_response(&problem),
+        }
+        if let Some(headers) =
+            Language::redirect(head.uri.path(), head.uri.query().unwrap_or_default())
+        {
+            return (StatusCode::SEE_OTHER, headers).into_response();
         }
         let path = head.uri.path().trim_start_matches('/').to_owned();
         let form = match (&head.method, path.as_str()) {
@@ -109,6 +115,7 @@ impl Pages {
             reader: agent.as_ref().map(aegis_ledger::AgentId::as_str),
             signs: false,
             form: form.as_deref(),
+            language: language_of(&api.head),
         };
         match aegis_web::respond(&api, asked).await {
             Some(page) => respond(reply_of(page)),
@@ -145,6 +152,14 @@ impl Pages {
     }
 }
 
+fn language_of(head: &Parts) -> Language {
+    Language::of_request(
+        head.headers
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_bytes())),
+    )
+}
+
 /// The path of the API that a page's script reads, with its query.
 fn api_path(uri: &Uri) -> Option<&str> {
     let path = uri.path_and_query()?.as_str().strip_prefix("/read")?;
@@ -176,6 +191,7 @@ impl Api for OwnRoutes {
                 status: error.status.as_u16(),
                 code: error.code,
                 detail: error.detail,
+                reason: error.reason,
             })
         }
         .boxed()
@@ -208,7 +224,7 @@ fn with_page_headers(mut response: Response) -> Response {
     let headers: [(HeaderName, &str); 4] = [
         // A page can contain what only its reader may see.
         (CACHE_CONTROL, "no-store"),
-        (VARY, "cookie, authorization"),
+        (VARY, "cookie, authorization, accept-language"),
         (REFERRER_POLICY, "same-origin"),
         (
             HeaderName::from_static("cross-origin-opener-policy"),

@@ -13,6 +13,7 @@ use aegis_ledger::{
     ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProposalNo, ProposalRecord, Refusal,
     RefusalKind, Refused, RequiredTier,
 };
+use aegis_web::ProblemReason;
 use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
 
@@ -35,6 +36,7 @@ pub(crate) struct Problem {
     header: Option<Box<(HeaderName, HeaderValue)>>,
     index: Option<LogIndex>,
     extension: Option<ProblemExtension>,
+    reason: Option<Box<ProblemReason>>,
 }
 
 /// A field that only problems with certain codes have.
@@ -59,11 +61,18 @@ impl Problem {
             header: None,
             index: None,
             extension: None,
+            reason: None,
         }
     }
 
     pub(crate) fn with_header(mut self, name: HeaderName, value: HeaderValue) -> Self {
         self.header = Some(Box::new((name, value)));
+        self
+    }
+
+    /// Adds the stable reason, from which pages say the problem in the reader's language.
+    pub(crate) fn with_reason(mut self, reason: impl Into<Option<ProblemReason>>) -> Self {
+        self.reason = reason.into().map(Box::new);
         self
     }
 
@@ -133,6 +142,9 @@ impl Problem {
                 body.tier = Some(Box::new((**tier).clone().into()))
             }
         }
+        if let Some(reason) = self.reason.as_deref().cloned() {
+            (body.reason, body.arguments) = (Some(reason.reason), reason.arguments);
+        }
         serde_json::to_vec(&body).expect("strings and numbers are JSON")
     }
 
@@ -172,10 +184,11 @@ impl Problem {
     pub(crate) fn justification_too_long(found: usize, max: usize) -> Self {
         let detail = format!("`justification` has {found} bytes, but the maximum is {max}");
         Self::new(StatusCode::PAYLOAD_TOO_LARGE, "body_too_large", detail)
+            .with_reason(ProblemReason::text_too_long("justification", found, max))
     }
 
     pub(crate) fn invalid_field(field: &str, reason: impl Into<String>) -> Self {
-        Self::from(Refused::InvalidField {
+        Self::refused(&Refused::InvalidField {
             field: field.to_owned(),
             reason: reason.into(),
         })
@@ -209,9 +222,9 @@ impl Problem {
             status: record.status,
         });
         match record.opens_at() {
-            Some(opens_at) => {
-                problem.with_more_detail(&format!("; it opens at {}", opens_at.rfc3339()))
-            }
+            Some(opens_at) => problem
+                .with_more_detail(&format!("; it opens at {}", opens_at.rfc3339()))
+                .with_reason(ProblemReason::voting_opens_later(opens_at.rfc3339())),
             None => problem,
         }
     }
@@ -264,11 +277,16 @@ impl Problem {
         Self::new(StatusCode::SERVICE_UNAVAILABLE, code, detail).retry_after(after)
     }
 
+    fn no_leader(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
+        Self::unavailable("no_leader", detail, after).with_reason(ProblemReason::no_leader())
+    }
+
     /// The answer to a ballot that came in time by this node's clock, and too late by the leader's.
     pub(crate) fn closed_early() -> Self {
         let detail = "the leader has ended this vote before its time; validators keep the ballot and can have the \
                       vote repeated, so send it again";
         Self::unavailable("closed_early", detail, Duration::from_secs(1))
+            .with_reason(ProblemReason::ballot_held())
     }
 
     pub(crate) fn stopping() -> Self {
@@ -294,7 +312,9 @@ impl Problem {
     }
 
     pub(crate) fn busy(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
-        Self::new(StatusCode::TOO_MANY_REQUESTS, "busy", detail).retry_after(after)
+        Self::new(StatusCode::TOO_MANY_REQUESTS, "busy", detail)
+            .retry_after(after)
+            .with_reason(ProblemReason::busy())
     }
 
     /// Adds the header that says how to authenticate. Every 401 needs it (RFC 9110, section 11.6.1).
@@ -309,7 +329,19 @@ impl Problem {
 impl From<DraftRefusal> for Problem {
     fn from(refusal: DraftRefusal) -> Self {
         let status = StatusCode::from_u16(refusal.status()).expect("the rules name valid statuses");
-        Self::new(status, refusal.code(), refusal.to_string())
+        let reason = match refusal {
+            DraftRefusal::NotFound(_) => Some(ProblemReason::draft_not_found()),
+            DraftRefusal::Deleted => Some(ProblemReason::draft_deleted()),
+            DraftRefusal::Forbidden(_) => Some(ProblemReason::draft_forbidden()),
+            DraftRefusal::TooLarge { found, max, .. } => {
+                Some(ProblemReason::draft_too_large(found, max))
+            }
+            DraftRefusal::Full { max, .. } => Some(ProblemReason::draft_full(max)),
+            DraftRefusal::UnknownVersion => Some(ProblemReason::draft_version_unknown()),
+            DraftRefusal::Submitted => Some(ProblemReason::draft_submitted()),
+            DraftRefusal::Conflict(_) | DraftRefusal::Invalid(_) => None,
+        };
+        Self::new(status, refusal.code(), refusal.to_string()).with_reason(reason)
     }
 }
 
@@ -346,8 +378,15 @@ impl From<HttpRefusal> for Problem {
     }
 }
 
-impl<T: fmt::Display> From<Refused<T>> for Problem {
-    fn from(refusal: Refused<T>) -> Self {
+impl From<Refusal> for Problem {
+    fn from(refusal: Refusal) -> Self {
+        Self::refused(&refusal).with_reason(ProblemReason::of_refusal(&refusal))
+    }
+}
+
+impl Problem {
+    /// Converts a refusal whose reason can be any text, so the problem gets no stable reason.
+    pub(crate) fn refused<T: fmt::Display>(refusal: &Refused<T>) -> Self {
         let status = match refusal.kind() {
             RefusalKind::NotFound => StatusCode::NOT_FOUND,
             RefusalKind::Unauthenticated => StatusCode::UNAUTHORIZED,
@@ -356,7 +395,7 @@ impl<T: fmt::Display> From<Refused<T>> for Problem {
             RefusalKind::Unprocessable => StatusCode::UNPROCESSABLE_ENTITY,
         };
         let mut problem = Self::new(status, refusal.code(), refusal.to_string());
-        problem.extension = match refusal {
+        problem.extension = match *refusal {
             Refused::StaleSeq { last, .. } => Some(ProblemExtension::LastSeq(last)),
             Refused::Outranked { seq, .. } => seq.map(ProblemExtension::LastSeq),
             Refused::ExpiredStatement { now_s, .. } => Some(ProblemExtension::LedgerTime(
@@ -385,26 +424,22 @@ impl From<SubmitError> for Problem {
                 "too many writes are waiting; send this one again after a pause",
                 retry_after,
             ),
-            SubmitError::NoLeader { retry_after } => Self::unavailable(
-                "no_leader",
-                "no leader accepted the write, and nothing was written; send it again",
+            SubmitError::NoLeader { retry_after } => Self::no_leader("no leader accepted the write, and nothing was written; send it again",
                 retry_after,
             ),
             SubmitError::Leaderless {
                 detail,
                 retry_after,
-            } => Self::unavailable(
-                "no_leader",
-                format!("no leader accepted the write, and nothing was written. {detail}"),
+            } => Self::no_leader(format!("no leader accepted the write, and nothing was written. {detail}"),
                 retry_after,
             ),
-            SubmitError::Forked => Self::unavailable("no_leader", error.to_string(), FORK_RETRY),
+            SubmitError::Forked => Self::no_leader(error.to_string(), FORK_RETRY),
 SubmitError::Unknown => Self::new(
                 StatusCode::GATEWAY_TIMEOUT,
                 "outcome_unknown",
                 "the write may or may not have happened; to find out, send the same signed bytes, or use the \
                  same Idempotency-Key again: the write is never done twice",
-            ),
+).with_reason(ProblemReason::outcome_unknown()),
             SubmitError::LowSpace { .. } => Self::new(
                 StatusCode::INSUFFICIENT_STORAGE,
                 "low_space",
@@ -416,8 +451,7 @@ SubmitError::Unknown => Self::new(
                 detail: "no leader has accepted the ballot yet, but it may still count, since validators \
                          keep it; to find out, send the same signed bytes again"
                     .into(),
-                ..Self::from(*error)
-            },
+                ..Self::from(*error).with_reason(ProblemReason::ballot_held()) },
         }
     }
 }
@@ -437,8 +471,7 @@ impl From<ReadError> for Problem {
                  stale read of this node",
                 retry_after,
             ),
-            ReadError::NoLeader { retry_after } => Self::unavailable(
-                "no_leader",
+            ReadError::NoLeader { retry_after } => Self::no_leader(
                 "no leader confirmed the read; send it again, or ask for a stale read of this \
                  node",
                 retry_after,
@@ -449,9 +482,9 @@ impl From<ReadError> for Problem {
                 retry_after,
             } => Self {
                 extension: Some(ProblemExtension::LeaderlessSeconds(lasted.as_secs())),
-                ..Self::unavailable("no_leader", detail, retry_after)
+                ..Self::no_leader(detail, retry_after)
             },
-            ReadError::Forked => Self::unavailable("no_leader", error.to_string(), FORK_RETRY),
+            ReadError::Forked => Self::no_leader(error.to_string(), FORK_RETRY),
             ReadError::Behind {
                 entries,
                 retry_after,
@@ -499,8 +532,7 @@ impl From<ChangeError> for Problem {
                 "invalid_member",
                 reason.clone(),
             ),
-            ChangeError::NoLeader { retry_after } => Self::unavailable(
-                "no_leader",
+            ChangeError::NoLeader { retry_after } => Self::no_leader(
                 "no leader accepted the change, and nothing changed; send it again",
                 *retry_after,
             ),
@@ -559,6 +591,7 @@ mod tests {
                 "status": 404,
                 "detail": "there is no proposal prop_9",
                 "code": "unknown_proposal",
+                "reason": "unknown_proposal",
             })
         );
     }
@@ -594,7 +627,7 @@ mod tests {
             ),
         ] {
             let body: serde_json::Value =
-                serde_json::from_slice(&Problem::from(refusal).to_json()).unwrap();
+                serde_json::from_slice(&Problem::refused(&refusal).to_json()).unwrap();
             assert_eq!(body[member], value, "{body}");
         }
     }
@@ -611,7 +644,7 @@ mod tests {
     fn every_401_has_the_header_www_authenticate() {
         for problem in [
             Problem::unauthenticated(""),
-            Problem::from(Refused::BadSignature { reason: "" }),
+            Problem::refused(&Refused::BadSignature { reason: "" }),
         ] {
             assert_eq!(problem.header().unwrap().0, WWW_AUTHENTICATE);
         }

@@ -1,18 +1,20 @@
 //! Puts the advice for a proposal into sentences. What authors and requesters wrote is always quoted.
 
 use aegis_answers::advice::{
-    Advice, AppealState, CommonPart, FieldChange, FieldChangeKind, ForecastQuality, ForecastScore,
-    Likelihood, NoForecast, OutcomeAdvice, Precedent, ReportedResult, RequestChanges,
-    TurnoutAdvice, TurnoutForecast,
+    Advice, AdviceWarning, AppealState, CommonPart, FieldChange, FieldChangeKind, ForecastQuality,
+    ForecastScore, Likelihood, NoForecast, OutcomeAdvice, Precedent, ReportedResult,
+    RequestChanges, TurnoutAdvice, TurnoutForecast, WarningKind,
 };
 use aegis_answers::{Extensible, plain};
 use aegis_crypto::Digest;
-use aegis_ledger::{AgentId, ProposalNo, Status};
+use aegis_language::{Text, ToText, t};
+use aegis_ledger::{AgentId, Status};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
 use crate::approval::{folded, named, word};
-use crate::sentence::joined;
+use crate::sentence::name_list;
+use crate::words::status_name;
 
 /// The most characters of a value or a report that are shown.
 const SHOWN_CHARS_MAX: usize = 120;
@@ -28,13 +30,16 @@ pub type NameOf<'a> = &'a dyn Fn(&AgentId) -> String;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AdviceLine {
     pub topic: &'static str,
-    pub text: String,
+    pub text: Text,
 }
 
 impl AdviceLine {
     #[must_use]
-    pub const fn new(topic: &'static str, text: String) -> Self {
-        Self { topic, text }
+    pub fn new(topic: &'static str, text: impl ToText) -> Self {
+        Self {
+            topic,
+            text: text.to_text(),
+        }
     }
 }
 
@@ -51,11 +56,14 @@ pub fn findings(advice: &Advice) -> Vec<AdviceLine> {
         }
     }
     for warning in &advice.warnings {
-        add("warning", plain(&warning.text));
+        add("warning", Text::untranslated(plain(&warning.text)));
     }
     for precedent in &advice.precedents {
         let (id, title) = (precedent.proposal_id, quoted(&precedent.title));
-        add("similar", format!("{id} {title}: {}", fate(precedent)));
+        add(
+            "similar",
+            Text::untranslated(format!("{id} {title}: {}", fate(precedent))),
+        );
     }
     lines.extend(forecasts(advice, name));
     lines
@@ -73,7 +81,7 @@ pub fn forecasts(advice: &Advice, name: NameOf<'_>) -> Vec<AdviceLine> {
         ("missing", missing),
         ("outcome", outcome),
     ];
-    let line = |(topic, text): (_, Option<String>)| Some(AdviceLine::new(topic, text?));
+    let line = |(topic, text): (_, Option<Text>)| Some(AdviceLine::new(topic, text?));
     lines.into_iter().filter_map(line).collect()
 }
 
@@ -95,7 +103,7 @@ pub fn findings_and_gaps(advice: &Advice) -> Vec<AdviceLine> {
     let outcome = advice.outcome.as_ref();
     let unexplained = outcome.filter(|it| outcome_forecast(it).is_none());
     if let Some(why) = unexplained.and_then(|it| it.withheld.as_ref()) {
-        lines.push(AdviceLine::new("outcome", withheld(why).to_owned()));
+        lines.push(AdviceLine::new("outcome", withheld(why)));
     }
     lines
 }
@@ -107,7 +115,8 @@ pub fn in_columns(lines: &[AdviceLine]) -> String {
     let (mut text, mut last) = (String::new(), "");
     for line in lines {
         let topic = if line.topic == last { "" } else { line.topic };
-        let wrapped = folded(&plain(&line.text), hanging).join(&format!("\n{:hanging$}", ""));
+        let wrapped =
+            folded(&plain(&line.text.to_string()), hanging).join(&format!("\n{:hanging$}", ""));
         text.push_str(&format!("{topic:TOPIC_WIDTH$}{wrapped}\n"));
         last = line.topic;
     }
@@ -116,56 +125,59 @@ pub fn in_columns(lines: &[AdviceLine]) -> String {
 
 /// Names the request with which this one was compared.
 #[must_use]
-pub fn changes_heading(changed: &RequestChanges, name: NameOf<'_>) -> String {
-    let kind = match changed.same.known() {
-        Some(CommonPart::Program) => "run of this program",
-        Some(CommonPart::Rule) => "request under this rule",
-        Some(CommonPart::Fields) | None => "request of this kind",
-    };
-    let since: ProposalNo = *changed.since;
-    let by = names(&changed.approved_by, name);
-    match changed.changes.is_empty() {
-        true => {
-            format!("The action is the same as in {since}, the last {kind} that {by} approved.")
-        }
-        false => format!("Since {since}, the last {kind} that {by} approved:"),
+pub fn changes_heading(changed: &RequestChanges, name: NameOf<'_>) -> Text {
+    let (since, by) = (changed.since.to_string(), names(&changed.approved_by, name));
+    match (changed.changes.is_empty(), changed.same.known()) {
+        (true, Some(CommonPart::Program)) => t!("advice-action-same-last", since, by),
+        (true, Some(CommonPart::Rule)) => t!("advice-action-same-last-request", since, by),
+        (true, _) => t!("advice-action-same-last-request-kind", since, by),
+        (false, Some(CommonPart::Program)) => t!("advice-last-run-program-approved", since, by),
+        (false, Some(CommonPart::Rule)) => t!("advice-last-request-under", since, by),
+        (false, _) => t!("advice-last-request-kind-approved", since, by),
     }
 }
 
 #[must_use]
-pub fn change_sentences(changed: &RequestChanges) -> Vec<String> {
-    let omitted = (changed.omitted > 0)
-        .then(|| format!("Further changes that are not listed: {}.", changed.omitted));
+pub fn change_sentences(changed: &RequestChanges) -> Vec<Text> {
+    let omitted = (changed.omitted > 0).then(|| {
+        t!(
+            "advice-further-changes-not-listed",
+            omitted = changed.omitted
+        )
+    });
     changed.changes.iter().map(change).chain(omitted).collect()
 }
 
-fn change(change: &FieldChange) -> String {
+fn change(change: &FieldChange) -> Text {
     use FieldChangeKind::{Added, Changed, ItemAdded, ItemRemoved, Removed, Reordered};
     let [before, after] = [&change.before, &change.after].map(|it| value(it.as_deref()));
     let path: Vec<&str> = change.field.iter().map(String::as_str).collect();
     let mut values = [&change.before, &change.after].into_iter().flatten();
     let are_digests = values.all(|it| serde_json::from_str::<Digest>(it.get()).is_ok());
     let field = match path[..] {
-        ["environment", name] => format!("The variable {}", named(&cut(name))),
-        ["files", name] if are_digests => format!("The file {}", named(&cut(name))),
-        ["program" | "machine" | "user" | "folder"] => format!("The {}", path[0]),
-        _ => format!("The field {}", named(&cut(&path.join(".")))),
+        ["environment", name] => t!("advice-variable", name = named(&cut(name))),
+        ["files", name] if are_digests => t!("advice-file", name = named(&cut(name))),
+        ["program"] => t!("advice-program"),
+        ["machine"] => t!("advice-machine"),
+        ["user"] => t!("advice-user"),
+        ["folder"] => t!("advice-folder"),
+        _ => t!("advice-field", name = named(&cut(&path.join(".")))),
     };
     match (change.kind.known(), &path[..]) {
-        (Some(ItemAdded), ["arguments"]) => format!("The argument {after} is new."),
-        (Some(ItemRemoved), ["arguments"]) => format!("The argument {before} is gone."),
-        (Some(Reordered), ["arguments"]) => "The arguments have another order.".to_owned(),
-        (Some(Added), _) if are_digests => format!("{field} is new."),
-        (Some(Removed), _) if are_digests => format!("{field} is no longer listed."),
+        (Some(ItemAdded), ["arguments"]) => t!("advice-argument-new", after),
+        (Some(ItemRemoved), ["arguments"]) => t!("advice-argument-gone", before),
+        (Some(Reordered), ["arguments"]) => t!("advice-arguments-another-order"),
+        (Some(Added), _) if are_digests => t!("advice-new", field),
+        (Some(Removed), _) if are_digests => t!("advice-no-longer-listed", field),
         (Some(Changed), _) if !are_digests && before != after => {
-            format!("{field} was {before}, and is {after} now.")
+            t!("advice-now", field, before, after)
         }
-        (Some(Added), _) => format!("{field} is new, with the value {after}."),
-        (Some(Removed), _) => format!("{field} is gone. It was {before}."),
-        (Some(ItemAdded), _) => format!("{field} has the new item {after}."),
-        (Some(ItemRemoved), _) => format!("{field} no longer has the item {before}."),
-        (Some(Reordered), _) => format!("{field} has its items in another order."),
-        (Some(Changed) | None, _) => format!("{field} has changed."),
+        (Some(Added), _) => t!("advice-new-value", field, after),
+        (Some(Removed), _) => t!("advice-gone", field, before),
+        (Some(ItemAdded), _) => t!("advice-new-item", field, after),
+        (Some(ItemRemoved), _) => t!("advice-no-longer-item", field, before),
+        (Some(Reordered), _) => t!("advice-items-another-order", field),
+        (Some(Changed) | None, _) => t!("advice-changed", field),
     }
 }
 
@@ -194,96 +206,132 @@ pub fn quoted(text: &str) -> String {
     plain(&Value::from(cut(text)).to_string())
 }
 
+/// Says a warning. The answer has most of its evidence only in an English sentence, which follows the translation.
+#[must_use]
+pub fn warning_text(warning: &AdviceWarning) -> Text {
+    let evidence = Text::untranslated(&warning.text);
+    let Some(kind) = warning.kind.known() else {
+        return evidence;
+    };
+    let general = match kind {
+        WarningKind::PrecedentFailed => t!("warning-precedent-failed"),
+        WarningKind::PrecedentRolledBack => t!("warning-precedent-rolled-back"),
+        WarningKind::PrecedentRejected => t!("warning-precedent-rejected"),
+        WarningKind::LargeNumber => t!("warning-large-number"),
+        WarningKind::FirstRequest => t!("warning-first-request"),
+        WarningKind::NewProgram => t!("warning-new-program"),
+        WarningKind::NewMachine => t!("warning-new-machine"),
+        WarningKind::NewRecipient => t!("warning-new-recipient"),
+        WarningKind::NewRequester => t!("warning-new-requester"),
+        WarningKind::FewerApprovals => t!("warning-fewer-approvals"),
+        WarningKind::Irreversible => t!("warning-irreversible"),
+        WarningKind::ChosenElectors => t!("warning-chosen-electors"),
+        WarningKind::ChosenMethod => t!("warning-chosen-method"),
+        WarningKind::ShortPeriod => t!("warning-short-period"),
+        WarningKind::WeakerPolicy => t!("warning-weaker-policy"),
+    };
+    let is_complete = general == warning.text.as_str();
+    let evidence = (!is_complete).then_some(evidence);
+    Text::english_or(&warning.text, Text::paragraph([Some(general), evidence]))
+}
+
 /// Says what became of a precedent, like `approved, failed: "exit code 1"`.
 #[must_use]
-pub fn fate(precedent: &Precedent) -> String {
+pub fn fate(precedent: &Precedent) -> Text {
     let status = precedent.status.known();
     let is_carried_out = matches!(
         status,
         Some(Status::Executed | Status::Monitoring | Status::Closed)
     );
     let mut parts = vec![match status {
-        _ if is_carried_out => "approved".to_owned(),
-        Some(Status::Implementation | Status::Appealed) => "approved".to_owned(),
-        Some(Status::Draft | Status::Review | Status::Voting) => "not decided yet".to_owned(),
-        _ => plain(&precedent.status.to_string()).replace('_', " "),
+        _ if is_carried_out => t!("advice-approved"),
+        Some(Status::Implementation | Status::Appealed) => t!("advice-approved"),
+        Some(Status::Draft | Status::Review | Status::Voting) => t!("advice-not-decided-yet"),
+        _ => status_name(&precedent.status),
     }];
-    parts.extend(precedent.appeal.as_ref().map(|appeal| {
-        let text = match appeal.known() {
-            Some(AppealState::Upheld) => "upheld after an appeal",
-            Some(AppealState::Revote) => "voted on again after an appeal",
-            Some(AppealState::Pending) | None => "appealed",
-        };
-        text.to_owned()
-    }));
+    parts.extend(
+        precedent
+            .appeal
+            .as_ref()
+            .map(|appeal| match appeal.known() {
+                Some(AppealState::Upheld) => t!("advice-upheld-after-appeal"),
+                Some(AppealState::Revote) => t!("advice-voted-again-after-appeal"),
+                Some(AppealState::Pending) | None => t!("advice-appealed"),
+            }),
+    );
     let rollback = precedent.rolled_back_by;
-    parts.extend(rollback.map(|by| format!("rolled back by {by}")));
+    parts.extend(rollback.map(|by| t!("advice-rolled-back", by = by.to_string())));
     let expected = precedent.expected.as_deref();
-    parts.extend(expected.map(|text| format!("expected {}", quoted(text))));
+    parts.extend(expected.map(|text| t!("advice-expected", text = quoted(text))));
     match &precedent.report {
         Some(report) => {
             let result = match report.result.known() {
-                Some(ReportedResult::Worked) => "had the intended effect",
-                Some(ReportedResult::Ran) => "ran",
-                Some(ReportedResult::Failed) => "failed",
-                None => "has a report",
+                Some(ReportedResult::Worked) => t!("advice-had-intended-effect"),
+                Some(ReportedResult::Ran) => t!("advice-ran"),
+                Some(ReportedResult::Failed) => t!("advice-failed"),
+                None => t!("advice-report"),
             };
-            parts.push(format!("{result}: {}", quoted(&report.text)));
+            parts.push(t!(
+                "language-labelled",
+                label = result,
+                value = quoted(&report.text)
+            ));
         }
-        None if is_carried_out => parts.push("carried out, no report".to_owned()),
+        None if is_carried_out => parts.push(t!("advice-carried-out-no-report")),
         None => {}
     }
-    parts.join(", ")
+    Text::series(parts)
 }
 
-fn names(ids: &[AgentId], name: NameOf<'_>) -> String {
-    let named = ids.iter().take(NAMED_MAX).map(|id| plain(&name(id)));
+fn names(ids: &[AgentId], name: NameOf<'_>) -> Text {
+    let named = ids
+        .iter()
+        .take(NAMED_MAX)
+        .map(|id| plain(&name(id)).to_text());
     let more = ids.len().saturating_sub(NAMED_MAX);
-    let more = (more > 0).then(|| format!("{more} more"));
-    joined(&named.chain(more).collect::<Vec<_>>())
+    let more = (more > 0).then(|| t!("advice-more", more));
+    name_list(&named.chain(more).collect::<Vec<_>>())
 }
 
-fn missing(ids: &[AgentId], name: NameOf<'_>) -> Option<String> {
+fn missing(ids: &[AgentId], name: NameOf<'_>) -> Option<Text> {
     let names = names(ids, name);
     match ids.len() {
         0 => None,
-        1 => Some(format!("{names} usually votes, and has not voted yet.")),
-        count => Some(format!(
-            "{count} who usually vote have not voted yet: {names}."
-        )),
+        1 => Some(t!("advice-usually-votes-not", names)),
+        count => Some(t!("advice-who-usually-votes", count, names)),
     }
 }
 
-fn turnout_forecast(turnout: &TurnoutAdvice, forecast: TurnoutForecast) -> String {
+fn turnout_forecast(turnout: &TurnoutAdvice, forecast: TurnoutForecast) -> Text {
     let range = match (forecast.low, forecast.high) {
-        (low, high) if low == high => format!("Expect a turnout of about {low}."),
-        (low, high) => format!("Expect a turnout of {low} to {high}."),
+        (low, high) if low == high => t!("advice-expect-turnout-about", low),
+        (low, high) => t!("advice-expect-turnout", low, high),
     };
     if turnout.voted >= turnout.quorum {
         return range;
     }
     let (reaching, all) = (forecast.reaching_quorum, forecast.scenarios);
     let outlook = match reaching.saturating_mul(5) {
-        fifths if fifths >= all.saturating_mul(4) => "will probably reach",
-        fifths if fifths <= all => "will probably miss",
-        _ => "may miss",
+        fifths if fifths >= all.saturating_mul(4) => {
+            t!("advice-will-probably-reach", reaching, all)
+        }
+        fifths if fifths <= all => t!("advice-will-probably-miss", reaching, all),
+        _ => t!("advice-may-miss-quorum", reaching, all),
     };
-    format!(
-        "{range} It {outlook} the quorum: {reaching} of the last {all} votes would have reached it from here."
-    )
+    Text::paragraph([range, outlook])
 }
 
-fn outcome_forecast(outcome: &OutcomeAdvice) -> Option<String> {
+fn outcome_forecast(outcome: &OutcomeAdvice) -> Option<Text> {
     let text = match (&outcome.forecast, &outcome.withheld) {
         (Some(forecast), _) => match forecast.known()? {
-            Likelihood::Likely => "Approval is likely.",
-            Likelihood::Open => "The outcome is open.",
-            Likelihood::Unlikely => "Approval is unlikely.",
+            Likelihood::Likely => t!("advice-approval-likely"),
+            Likelihood::Open => t!("advice-outcome-open"),
+            Likelihood::Unlikely => t!("advice-approval-unlikely"),
         },
-        (None, Some(why)) if *why == NoForecast::NotVoted => withheld(why),
+        (None, Some(why)) if *why == NoForecast::NotVoted => t!("advice-forecast-outcome-shown"),
         (None, _) => return None,
     };
-    Some(text.to_owned())
+    Some(text)
 }
 
 fn withheld(why: &Extensible<NoForecast>) -> &'static str {
@@ -310,25 +358,22 @@ fn withheld(why: &Extensible<NoForecast>) -> &'static str {
 
 /// Says how well each kind of forecast has done in a space.
 #[must_use]
-pub fn quality_sentences(quality: &ForecastQuality) -> Vec<String> {
-    let sentence = |(kind, score): (&str, ForecastScore)| {
-        let (forecasts, brier, baseline) = (score.forecasts, score.brier, score.baseline_brier);
-        let shown = match score.objection() {
+pub fn quality_sentences(quality: &ForecastQuality) -> Vec<Text> {
+    let sentence = |(kind, score): (Text, ForecastScore)| {
+        let [brier, baseline] = [score.brier, score.baseline_brier].map(Text::number);
+        let (forecasts, needed) = (score.forecasts, ForecastScore::FORECASTS_MIN);
+        match score.objection() {
             Some(NoForecast::TooLittleHistory) => {
-                let needed = ForecastScore::FORECASTS_MIN;
-                return format!(
-                    "Forecasts of the {kind} are not shown: {forecasts} could be scored, and {needed} are needed."
-                );
+                t!("advice-not-shown-could", kind, forecasts, needed)
             }
-            Some(_) => "not shown",
-            None => "shown",
-        };
-        format!(
-            "Forecasts of the {kind} are {shown}: {forecasts} of them have a Brier score of {brier}, and the baseline \
-             has {baseline}. Lower is better."
-        )
+            Some(_) => t!("advice-not-shown-them", kind, forecasts, brier, baseline),
+            None => t!("advice-shown-them-brier", kind, forecasts, brier, baseline),
+        }
     };
-    let kinds = [("quorum", quality.quorum), ("outcome", quality.outcome)];
+    let kinds = [
+        (t!("advice-forecasts-quorum"), quality.quorum),
+        (t!("advice-forecasts-outcome"), quality.outcome),
+    ];
     kinds.map(sentence).into()
 }
 

@@ -9,6 +9,7 @@ mod ending;
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::plain;
 use aegis_crypto::Digest;
+use aegis_language::{Text, t};
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, NamedRule, SignerDefinition};
 use jiff::Timestamp;
@@ -23,22 +24,24 @@ pub use ending::ApprovalEnding;
 const WIDTH: usize = 78;
 /// The narrowest column for a value, even if its line then exceeds `WIDTH`.
 const VALUE_WIDTH_MIN: usize = 20;
+type Label = fn() -> Text;
+
 /// The widest name that values are aligned to. The value of a longer name starts on the next line.
 const NAME_WIDTH_MAX: usize = 16;
 /// The fields of a command that `aegis gate` describes, most important first, each with its label.
-pub const COMMAND: [(&str, &str); 12] = [
-    ("program", "program"),
-    ("arguments", "arguments"),
-    ("folder", "folder"),
-    ("machine", "machine"),
-    ("user", "user"),
-    ("private_copy", "private copy"),
-    ("standard_input", "reads"),
-    ("not_fixed", "may change"),
-    ("files", "must not change"),
-    ("found_at", "found at"),
-    ("secret_environment", "secrets"),
-    ("environment", "environment"),
+pub const COMMAND: [(&str, Label); 12] = [
+    ("program", || t!("command-program")),
+    ("arguments", || t!("command-arguments")),
+    ("folder", || t!("command-folder")),
+    ("machine", || t!("command-machine")),
+    ("user", || t!("command-user")),
+    ("private_copy", || t!("command-private-copy")),
+    ("standard_input", || t!("command-standard-input")),
+    ("not_fixed", || t!("command-not-fixed")),
+    ("files", || t!("command-files")),
+    ("found_at", || t!("command-found-at")),
+    ("secret_environment", || t!("command-secret-environment")),
+    ("environment", || t!("command-environment")),
 ];
 /// The headings of a command, and of another action.
 const HEADINGS: [&str; 2] = ["this command will run:", "the requested action:"];
@@ -192,7 +195,7 @@ fn action(members: &Map<String, Value>, headings: &[String; 2]) -> String {
     let is_command = command_line(members).is_some();
     let known = COMMAND.iter().filter(|_| is_command);
     let known: Vec<_> = known
-        .filter_map(|(name, label)| Some((*name, (*label).to_owned(), members.get(*name)?)))
+        .filter_map(|(name, label)| Some((*name, label().to_string(), members.get(*name)?)))
         .collect();
     let others = members.iter().filter(|(name, _)| {
         let mut shown = known.iter();
@@ -231,9 +234,12 @@ pub(crate) fn fields_under(mut text: String, fields: &Map<String, Value>) -> Str
 #[must_use]
 pub fn signer_subject(subject: &SubjectWords) -> String {
     let mut text = format!("{}:\n", subject.heading);
-    let values = subject.facts.iter().map(|(_, value)| value.as_str().into());
+    let values = subject
+        .facts
+        .iter()
+        .map(|(_, value)| value.to_string().into());
     let values: Vec<Value> = values.collect();
-    let names = subject.facts.iter().map(|(name, _)| (*name).to_owned());
+    let names = subject.facts.iter().map(|(name, _)| name.to_string());
     put_members(&mut text, 1, names.zip(&values).collect());
     text
 }

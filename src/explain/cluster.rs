@@ -3,27 +3,22 @@
 use aegis_answers::cluster::Member;
 use aegis_answers::node::ClusterStatus;
 use aegis_crypto::SeatCount;
+use aegis_language::{Text, t};
 
 /// Whether a cluster can decide, and how many more failures it survives.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterHealth {
     /// Whether the cluster can decide, and nothing needs attention.
     pub is_good: bool,
-    pub headline: String,
+    pub headline: Text,
     /// Which voting nodes answer, and what the nodes on each side of a broken network can do.
-    pub detail: String,
+    pub detail: Text,
+    /// The same for people who use no command line.
+    pub detail_without_options: Text,
 }
 
 /// Names the option with which commands read from a node that is cut off.
-const WITH_STALE: &str = " with `--stale`";
-
-impl ClusterHealth {
-    /// The detail for people who use no command line.
-    #[must_use]
-    pub fn detail_without_options(&self) -> String {
-        self.detail.replace(WITH_STALE, "")
-    }
-}
+const STALE_OPTION: &str = "`--stale`";
 
 /// The members that answer, but on which the cluster cannot count.
 #[derive(Debug, Default)]
@@ -54,73 +49,79 @@ pub(crate) fn health_without(
     let voters = voters.count();
     let answering = voters - silent.len();
     let spare = answering.checked_sub(voters / 2 + 1);
-    let count = format!("{answering} of {voters} voting nodes answer");
+    let count = t!("cluster-voting-nodes-answer", answering, voters);
     let names: Vec<_> = silent.iter().map(|member| member.name.as_str()).collect();
-    let names = names.join(", ");
-    let bad = |headline: &str, detail: String| ClusterHealth {
-        is_good: false,
-        headline: headline.to_owned(),
+    let names = Text::series(names);
+    let health = |is_good, headline, [detail, detail_without_options]: [Text; 2]| ClusterHealth {
+        is_good,
+        headline,
         detail,
+        detail_without_options,
     };
+    let bad = |headline, detail: Text| health(false, headline, [detail.clone(), detail]);
+    let readings = [
+        t!("cluster-can-read", option = STALE_OPTION),
+        t!("cluster-can-be-read"),
+    ];
     let (Some(_), Some(spare)) = (status.leader, spare) else {
         return match spare {
-            None => bad(
-                "Nothing can be decided now.",
-                format!(
-                    "Too few voting nodes answer. Silent: {names}. Nothing is lost. The nodes that answer accept no writes, and can \
-                     be read{WITH_STALE}. If the silent ones are only cut off, they may go on deciding."
-                ),
+            None => health(
+                false,
+                t!("cluster-nothing-can-decided-now"),
+                readings.map(|reading| t!("cluster-too-few-voting", names, reading)),
             ),
             Some(spare) if spare < unreliable.distrusted_voters => bad(
-                "Nothing can be decided now.",
-                "Nothing is lost. The election needs a node that may not lead.".to_owned(),
+                t!("cluster-nothing-can-decided-now"),
+                t!("cluster-nothing-lost-election"),
             ),
             Some(_) => bad(
-                "The cluster is choosing a leader.",
-                "Nothing is lost. This usually takes a few seconds.".to_owned(),
+                t!("cluster-cluster-choosing-leader"),
+                t!("cluster-nothing-lost-usually"),
             ),
         };
     };
     let Some(spare) = spare.checked_sub(unreliable.unready_voters.len()) else {
-        let unready = unreliable.unready_voters.join(", ");
-        let headline = "Too few voting nodes can serve requests.";
-        return bad(headline, format!("{count}. Not ready: {unready}."));
+        let unready = Text::series(&unreliable.unready_voters);
+        let headline = t!("cluster-too-few-voting-nodes");
+        return bad(
+            headline,
+            Text::paragraph([count, t!("cluster-not-ready", unready)]),
+        );
     };
     let spare = spare.saturating_sub(unreliable.distrusted_voters);
     let seats = spare_seats(status).map(|spare| spare.saturating_sub_unsigned(unreliable.seats));
-    let detail = match silent.is_empty() {
-        true => format!("{count}."),
-        false => format!(
-            "{count}, and accept reads and writes. Silent: {names}. A node that is only cut off accepts no writes, \
-             and can be read{WITH_STALE}."
+    let detail = readings.map(|reading| match silent.is_empty() {
+        true => count.clone(),
+        false => t!(
+            "cluster-voting-nodes-answer-accept",
+            answering,
+            voters,
+            names,
+            reading
         ),
-    };
+    });
     let survives = match (spare, seats) {
         (_, Some(..0)) => {
-            let headline = "The cluster accepts votes, but certifies no decision, because too many seats are silent.";
-            return bad(headline, detail);
+            let headline = t!("cluster-cluster-accepts-votes");
+            return health(false, headline, detail);
         }
-        _ if voters == 1 => "has only one voting node".to_owned(),
-        (0, _) => "stops if another voting node fails".to_owned(),
-        (_, Some(0)) => "stops certifying decisions if another node with a seat fails".to_owned(),
-        (1, _) | (_, Some(1)) => "survives the loss of one node".to_owned(),
+        _ if voters == 1 => t!("cluster-only-one-voting-node"),
+        (0, _) => t!("cluster-stops-if-another"),
+        (_, Some(0)) => t!("cluster-stops-certifying-decisions"),
+        (1, _) | (_, Some(1)) => t!("cluster-survives-loss-one-node"),
         (spare, seats) => {
             let seats = seats.map_or(spare, isize::unsigned_abs);
-            format!("survives the loss of {} nodes", spare.min(seats))
+            t!("cluster-survives-loss-one", nodes = spare.min(seats))
         }
     };
     let is_good = problems == 0 && silent.is_empty();
     let headline = match problems {
-        0 if is_good => format!("The cluster is healthy and {survives}."),
-        0 => format!("The cluster works, and {survives}."),
-        1 => format!("The cluster works, but one thing needs attention; it {survives}."),
-        _ => format!("The cluster works, but {problems} things need attention; it {survives}."),
+        0 if is_good => t!("cluster-cluster-healthy", survives),
+        0 => t!("cluster-cluster-works", survives),
+
+        _ => t!("cluster-cluster-works-but", problems, survives),
     };
-    ClusterHealth {
-        is_good,
-        headline,
-        detail,
-    }
+    health(is_good, headline, detail)
 }
 
 /// The number of seats that answer beyond the committee's quorum; negative if there is no quorum.
@@ -207,8 +208,11 @@ mod tests {
             ("uus", None, 0, "is choosing a leader."),
         ] {
             let health = cluster_health(&status(states, silent_seats), problems);
-            assert!(health.headline.ends_with(expected), "{states}: {health:?}");
-            assert!(!health.detail_without_options().contains("--"));
+            assert!(
+                health.headline.to_string().ends_with(expected),
+                "{states}: {health:?}"
+            );
+            assert!(!health.detail_without_options.to_string().contains("--"));
             assert_eq!(health.is_good, expected.contains("healthy"), "{health:?}");
         }
     }

@@ -2,10 +2,12 @@
 
 use std::fmt::Display;
 
+use aegis_language::{Text, t};
 use aegis_ledger::{AgentId, Outcome, Statement};
 use aegis_verify::{Approvers, Decision};
 
 use crate::texts::DecisionTexts;
+use crate::words::status_name;
 
 /// A decision in words.
 ///
@@ -170,7 +172,7 @@ fn decision(statement: &Statement, texts: &DecisionTexts) -> String {
         Outcome::NoConsensus if texts.lacks_majority() => {
             "no consensus: no option has the majority that it needs".to_owned()
         }
-        outcome => outcome_text(outcome),
+        outcome => outcome_text(outcome).to_string(),
     };
     let next = statement.next_round;
     let next = next.map_or_else(String::new, |round| format!("; round {round} follows"));
@@ -179,20 +181,19 @@ fn decision(statement: &Statement, texts: &DecisionTexts) -> String {
 
 /// Names an outcome. If there was no decision, also says why.
 #[must_use]
-pub fn outcome_text(outcome: Outcome) -> String {
-    let why = match outcome {
-        Outcome::Approved | Outcome::Rejected | Outcome::Cancelled => "",
-        Outcome::NoQuorum => ": too few took part",
-        Outcome::NoConsensus => ": neither side reached the threshold",
-        Outcome::Escalated => ": the policy's arbiter must decide",
-        Outcome::Halted => {
-            ": too many voters are flagged, so an administrator must review the vote"
+pub fn outcome_text(outcome: Outcome) -> Text {
+    match outcome {
+        Outcome::Approved | Outcome::Rejected | Outcome::Cancelled => {
+            status_name(&outcome.status().into())
         }
-        Outcome::Expired => ": the deadline passed before voting opened",
-        Outcome::Contested => ": the count omits ballots",
-        Outcome::Sealed => ": the ballots are still encrypted",
-    };
-    format!("{}{why}", outcome.as_str().replace('_', " "))
+        Outcome::NoQuorum => t!("decision-no-quorum-too"),
+        Outcome::NoConsensus => t!("decision-no-consensus-neither"),
+        Outcome::Escalated => t!("decision-escalated-policys-arbiter"),
+        Outcome::Halted => t!("decision-halted-too-many"),
+        Outcome::Expired => t!("decision-expired-deadline-passed"),
+        Outcome::Contested => t!("decision-contested-count-omits-ballots"),
+        Outcome::Sealed => t!("decision-sealed-ballots-still-encrypted"),
+    }
 }
 
 /// Describes what a certificate proves without the ballots.

@@ -1,6 +1,7 @@
 //! Says what a proposal does if it is approved, from the bytes that its voters sign. Its title plays no part.
 
 use aegis_answers::exact_json;
+use aegis_language::{Text, t};
 use aegis_ledger::{
     Approval, Document, KEEP_OLD_KEY_PARAMETER, LedgerChange, ProposalType,
     SECRET_BALLOTS_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SignerDefinition,
@@ -20,7 +21,6 @@ const OWN_PARAMETERS: [&str; 4] = [
 ];
 /// The fields that make the content of another type look like a change of the cluster.
 const CHANGE_FIELDS: [&str; 4] = ["committee", "deciders", "policy", "policies"];
-const NO_CHANGE: &str = "this looks like a change of the cluster, but it changes nothing in Aegis";
 
 type Fields = Map<String, Value>;
 
@@ -31,8 +31,8 @@ pub enum DocumentEffect {
     Signer(SubjectWords),
     /// The requester may run a command, or carry out another action, once.
     Action(Fields),
-    /// The cluster changes as the heading says.
-    Change { heading: String, content: Fields },
+    /// The cluster changes as the remark says.
+    Change { remark: Text, content: Fields },
     /// The effects are outside Aegis. The fields are the document's content, action and target.
     Outside {
         fields: Fields,
@@ -63,11 +63,11 @@ impl DocumentEffect {
             return fields(Approval::read(&document.content).ok()?.action.get()).map(Self::Action);
         }
         let mut content = fields(&document.content)?;
-        if let Some(heading) = document
+        if let Some(remark) = document
             .change()
-            .and_then(|change| heading(change, document, &content))
+            .and_then(|change| change_remark(change, document, &content))
         {
-            return Some(Self::Change { heading, content });
+            return Some(Self::Change { remark, content });
         }
         let is_of_change = matches!(
             document.kind,
@@ -101,15 +101,13 @@ impl DocumentEffect {
 
     /// Says in one sentence how the cluster changes, or that it does not although it seems so.
     #[must_use]
-    pub fn remark(&self) -> Option<String> {
+    pub fn remark(&self) -> Option<Text> {
         match self {
-            Self::Change { heading, .. } => Some(format!("if it is approved, {heading}")),
+            Self::Change { remark, .. } => Some(remark.clone()),
             Self::Outside {
                 looks_like_change, ..
-            } => looks_like_change.then(|| NO_CHANGE.to_owned()),
-            Self::Unknown(_) => {
-                Some("this version of Aegis cannot tell what the proposal does".to_owned())
-            }
+            } => looks_like_change.then(|| t!("effect-only-looks-like-change")),
+            Self::Unknown(_) => Some(t!("effect-unknown-document")),
             Self::Signer(_) | Self::Action(_) => None,
         }
     }
@@ -137,37 +135,34 @@ impl DocumentEffect {
 }
 
 /// Returns `None` if the ledger only records something for other programs.
-fn heading(change: LedgerChange, document: &Document, content: &Fields) -> Option<String> {
+fn change_remark(change: LedgerChange, document: &Document, content: &Fields) -> Option<Text> {
     let target = aegis_answers::plain(document.target.as_deref().unwrap_or_default());
-    let heading = match change {
-        LedgerChange::Committee => "the committee that certifies all decisions changes",
-        LedgerChange::Deciders => "other agents decide on everything that affects all spaces",
-        LedgerChange::MeetingRules => {
-            "meetings of this space decide under these rules, with their own quorum"
-        }
+    Some(match change {
+        LedgerChange::Committee => t!("effect-committee"),
+        LedgerChange::Deciders => t!("effect-deciders"),
+        LedgerChange::MeetingRules => t!("effect-meeting-rules"),
         LedgerChange::Parameters if content.contains_key(SIGNING_KEY_PARAMETER) => {
-            "every signer gets a new key"
+            t!("effect-signing-keys")
         }
         LedgerChange::Parameters
             if OWN_PARAMETERS
                 .iter()
                 .any(|name| content.contains_key(*name)) =>
         {
-            "the cluster allows or forbids an experiment"
+            t!("effect-experiment")
         }
         LedgerChange::Parameters => return None,
-        LedgerChange::Policies => "new rules decide later proposals",
-        LedgerChange::Category => "another policy decides the proposals of a category",
-        LedgerChange::Module => "the cluster records a module as enabled or disabled",
-        LedgerChange::Rollback => return Some(format!("the changes of {target} are undone")),
-        LedgerChange::Standing(Standing::Active) => {
-            return Some(format!("the agent {target} gets its rights back"));
-        }
-        LedgerChange::Standing(standing) => {
-            return Some(format!("the agent {target} is {}", standing.as_str()));
-        }
-    };
-    Some(heading.to_owned())
+        LedgerChange::Policies => t!("effect-policies"),
+        LedgerChange::Category => t!("effect-category-policy"),
+        LedgerChange::Module => t!("effect-module"),
+        LedgerChange::Rollback => t!("effect-rollback", target),
+        LedgerChange::Standing(Standing::Active) => t!("effect-agent-active", target),
+        LedgerChange::Standing(Standing::Removed) => t!("effect-agent-removed", target),
+        LedgerChange::Standing(Standing::Restricted) => t!("effect-agent-restricted", target),
+        LedgerChange::Standing(Standing::Quarantined) => t!("effect-agent-quarantined", target),
+        LedgerChange::Standing(Standing::Escalated) => t!("effect-agent-escalated", target),
+        LedgerChange::Standing(Standing::Terminated) => t!("effect-agent-terminated", target),
+    })
 }
 
 #[cfg(test)]
@@ -231,7 +226,7 @@ mod tests {
         ] {
             let effect = effect(&fields);
             assert!(
-                !effect.needs_consent() && effect.text().starts_with(NO_CHANGE),
+                !effect.needs_consent() && effect.text().starts_with("this looks like a change"),
                 "{fields}"
             );
         }

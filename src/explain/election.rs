@@ -1,10 +1,11 @@
 //! Says who has won a vote between options, and who was tied. Every place that names a winner uses these words.
 
 use aegis_answers::proposals::Proposal;
+use aegis_language::{Text, t};
 use aegis_ledger::{Method, TieRule, Winners};
 
 use crate::labels::OptionLabels;
-use crate::sentence::joined;
+use crate::sentence::{joined, name_list};
 
 /// The winners of a vote, by name. Names are other people's text: remove control characters before you print them.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -15,7 +16,7 @@ pub struct ElectionOutcome {
     /// Those of the tied options that have a seat by the rule for ties. Empty if a tie decides nothing.
     favoured: Vec<String>,
     /// The reason for seats that stay empty without a tie.
-    vacancy: String,
+    vacancy: Text,
 }
 
 impl ElectionOutcome {
@@ -32,23 +33,19 @@ impl ElectionOutcome {
             elected: elected.iter().map(&name).collect(),
             tied: tied.iter().map(&name).collect(),
             favoured: favoured.map(&name).collect(),
-            vacancy: "no other option has a vote".to_owned(),
+            vacancy: t!("election-no-other-option-vote"),
         })
     }
 
-    pub(crate) fn with_vacancy(self, vacancy: String) -> Self {
+    pub(crate) fn with_vacancy(self, vacancy: Text) -> Self {
         Self { vacancy, ..self }
     }
 
     /// Explains empty seats with the settings of the election.
     pub(crate) fn with_reason(self, lacks_majority: bool, has_none: bool) -> Self {
         match (lacks_majority, has_none) {
-            (true, _) => {
-                self.with_vacancy("no other option has the majority that it needs".to_owned())
-            }
-            (false, true) => {
-                self.with_vacancy("no other option is ahead of the one for none of them".to_owned())
-            }
+            (true, _) => self.with_vacancy(t!("election-no-other-option")),
+            (false, true) => self.with_vacancy(t!("election-no-other-option-ahead")),
             (false, false) => self,
         }
     }
@@ -95,27 +92,35 @@ impl ElectionOutcome {
 
     /// The outcome in a few words, and the sentences that say the rest.
     #[must_use]
-    pub fn headline(&self) -> (String, Vec<String>) {
+    pub fn headline(&self) -> (Text, Vec<Text>) {
         let (filled, seats) = (self.elected.len(), self.seats);
         let words = match (seats, self.tied.is_empty()) {
-            (1, true) => return (format!("{} wins", joined(&self.elected)), Vec::new()),
+            (1, true) => {
+                return (
+                    t!("election-wins", winner = name_list(&self.elected)),
+                    Vec::new(),
+                );
+            }
             (1, false) => {
-                let words = format!("Tie between {}", joined(&self.tied));
+                let words = t!("election-tie-between", tied = name_list(&self.tied));
                 return (words, vec![self.tie_result()]);
             }
-            (_, true) => format!("{filled} of {seats} seats filled"),
-            (_, false) => format!("{filled} of {seats} seats filled, with a tie"),
+            (_, true) => t!("election-seats-filled", filled, seats),
+            (_, false) => t!("election-seats-filled-tie", filled, seats),
         };
         (words, self.sentences())
     }
 
     /// The whole outcome.
     #[must_use]
-    pub fn sentences(&self) -> Vec<String> {
-        let elected = match (self.seats, joined(&self.elected)) {
+    pub fn sentences(&self) -> Vec<Text> {
+        let elected = match (self.seats, name_list(&self.elected)) {
             _ if self.elected.is_empty() => None,
-            (1, winner) => self.tied.is_empty().then(|| format!("{winner} wins.")),
-            (_, names) => Some(format!("Elected: {names}.")),
+            (1, winner) => self
+                .tied
+                .is_empty()
+                .then(|| t!("election-wins-winner", winner)),
+            (_, names) => Some(t!("election-elected", names)),
         };
         elected.into_iter().chain(self.remark()).collect()
     }
@@ -130,62 +135,57 @@ impl ElectionOutcome {
         } else {
             "tie"
         };
-        let remark = self.remark().map(|remark| (name, remark));
+        let remark = self.remark().map(|remark| (name, remark.to_string()));
         elected.into_iter().chain(remark).collect()
     }
 
     /// Explains a tie, or why seats stay empty.
     #[must_use]
-    pub fn remark(&self) -> Option<String> {
+    pub fn remark(&self) -> Option<Text> {
         if self.tied.is_empty() {
-            let vacant = match self.seats.saturating_sub(self.elected.len()) {
-                0 => return None,
-                1 => "1 seat stays".to_owned(),
-                seats => format!("{seats} seats stay"),
-            };
-            return Some(format!("{vacant} empty, since {}.", self.vacancy));
+            let seats = self.seats.saturating_sub(self.elected.len());
+            return (seats > 0)
+                .then(|| t!("election-seat-stays-seats", reason = self.vacancy, seats));
         }
-        let prize = match (self.seats, self.tied_seats()) {
-            (1, _) => String::new(),
-            (_, 1) => " for the last seat".to_owned(),
-            (all, seats) if all == seats => format!(" for the {seats} seats"),
-            (_, seats) => format!(" for the last {seats} seats"),
+        let tied = name_list(&self.tied);
+        let tie = match (self.seats, self.tied_seats()) {
+            (1, _) => t!("election-tied", tied),
+            (all, seats) if all == seats => t!("election-tied-seat-seats", tied, seats),
+            (_, seats) => t!("election-tied-last-seat-seats", tied, seats),
         };
-        let (tied, result) = (joined(&self.tied), self.tie_result());
-        Some(format!("{tied} are tied{prize}. {result}"))
+        Some(Text::paragraph([tie, self.tie_result()]))
     }
 
-    fn tie_result(&self) -> String {
-        let verb = match (self.seats, self.favoured.len()) {
-            (_, 0) => return "In this vote, a tie decides nothing.".to_owned(),
-            (1, _) => "wins",
-            (_, 1) => "is elected",
-            _ => "are elected",
-        };
-        format!("By the rule for ties, {} {verb}.", joined(&self.favoured))
+    fn tie_result(&self) -> Text {
+        let names = name_list(&self.favoured);
+        match (self.seats, self.favoured.len()) {
+            (_, 0) => t!("election-vote-tie-decides-nothing"),
+            (1, _) => t!("election-rule-ties-wins", names),
+            (_, count) => t!("election-rule-ties-elected", names, count),
+        }
     }
 }
 
 /// Tells voters what a tie between options will mean. Returns `None` for other votes.
 #[must_use]
-pub fn tie_rule(proposal: &Proposal) -> Option<String> {
+pub fn tie_rule(proposal: &Proposal) -> Option<Text> {
     if proposal.options().is_empty() || proposal.method == Method::Budget {
         return None;
     }
     let counting = proposal.state.counting.as_ref();
     if counting.is_some_and(|counting| counting.tie == TieRule::Undecided) {
-        return Some("A tie decides nothing.".to_owned());
+        return Some(t!("election-tie-decides-nothing"));
     }
     let labels = OptionLabels::of(proposal);
     let mut ids: Vec<&str> = labels.ids().collect();
-    let order = match ids.is_sorted() {
-        true => "the one that is listed first wins".to_owned(),
-        false => {
-            ids.sort_unstable();
-            format!("they win in this order: {}", joined(&labels.names(ids)))
-        }
-    };
-    Some(format!("If nothing else separates tied options, {order}."))
+    if ids.is_sorted() {
+        return Some(t!("election-if-nothing-else"));
+    }
+    ids.sort_unstable();
+    Some(t!(
+        "election-if-nothing-else-separates",
+        order = name_list(&labels.names(ids))
+    ))
 }
 
 #[cfg(test)]
@@ -247,7 +247,7 @@ mod tests {
         ] {
             let outcome = outcome(seats, elected, tied).unwrap();
             assert_eq!(outcome.headline().0, headline);
-            assert_eq!(outcome.sentences().join(" "), sentences);
+            assert_eq!(Text::paragraph(outcome.sentences()), sentences);
             let has_row = outcome.rows().iter().any(|(name, _)| *name == "tie");
             assert_eq!(has_row, !tied.is_empty());
         }

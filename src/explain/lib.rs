@@ -1,6 +1,7 @@
 //! Explains votes, decisions and clusters to people, in the same words on a terminal and in a browser.
 //!
-//! This crate chooses the words. Its callers arrange them: the command line in columns, a page in HTML.
+//! This crate chooses the words. Those that pages or mails show are a [`Text`](aegis_language::Text), which can be written in any
+//! language. The callers arrange them: the command line in columns, a page in HTML.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
@@ -17,6 +18,7 @@ mod election;
 mod labels;
 pub mod meeting;
 mod option_count;
+mod refusal;
 pub mod results;
 pub mod review;
 mod rules;
@@ -32,6 +34,7 @@ mod tests;
 mod texts;
 mod tiers;
 pub mod time;
+mod words;
 
 pub use aegis_answers::proposals::SECRET_VOTE;
 pub use bottleneck::bottleneck;
@@ -47,10 +50,13 @@ pub use election::{ElectionOutcome, tie_rule};
 pub use labels::OptionLabels;
 pub use option_count::{
     CountSheet, ElectionCount, ElectionFigures, Figure, FigureColumn, FigureTable, FundedOption,
-    Funding, GreedyFunding, OptionCount, OptionNames, RaisedShares, Vacancy, runoff_order, votes,
+    Funding, GreedyFunding, OptionCount, OptionNames, RaisedShares, Vacancy, runoff_order,
+    vote_count, votes,
 };
+pub use refusal::{ProblemReason, refusal_sentence};
 pub use rules::{rules, share_text};
 pub use secret::{closed_round, ignored_delegations, missing_shares, repeated_round};
-pub use sentence::{capitalised, joined, sentence, separator};
+pub use sentence::{capitalised, joined, name_list, name_series, sentence, separator};
 pub use texts::DecisionTexts;
 pub use tiers::tier_text;
+pub use words::{category_name, secret_warning, status_name};

@@ -1,65 +1,52 @@
 //! Explains the rules of meetings, and the terms of their votes.
 
 use aegis_answers::proposals::MeetingVote;
+use aegis_language::{Text, t};
 use aegis_ledger::{MeetingRules, Ratio};
 
 use crate::rules::share_text;
 
 /// Describes the rules in one sentence each.
 #[must_use]
-pub fn meeting_rules(rules: &MeetingRules) -> Vec<String> {
+pub fn meeting_rules(rules: &MeetingRules) -> Vec<Text> {
     let notice = match rules.notice_days {
-        0 => "A meeting can be called at any time, without a period of notice.".to_owned(),
-        1 => "Notice must be given one day ahead.".to_owned(),
-        days => format!("Notice must be given {days} days ahead."),
+        0 => t!("meeting-meeting-can-called"),
+
+        days => t!("meeting-notice-must-given", days),
     };
-    let share = (rules.quorum_share > Ratio::per_mille(0))
-        .then(|| format!("{} of the members", share_text(rules.quorum_share)));
-    let number =
-        (rules.quorum_members > 1).then(|| format!("at least {} members", rules.quorum_members));
-    let quorum = match Vec::from_iter(share.into_iter().chain(number)).join(", and ") {
-        none if none.is_empty() => "There is no quorum: whoever is present decides.".to_owned(),
-        quorum => format!("A vote opens only if {quorum} are present or represented."),
+    let (share, members) = (share_text(rules.quorum_share), rules.quorum_members);
+    let quorum = match (rules.quorum_share > Ratio::per_mille(0), members > 1) {
+        (false, false) => t!("meeting-there-no-quorum"),
+        (true, false) => t!("meeting-vote-opens-only", share),
+        (false, true) => t!("meeting-vote-opens-only-if", members),
+        (true, true) => t!("meeting-vote-opens-only-if-members", share, members),
     };
     let proxies = match rules.proxies {
-        0 => "There are no proxies.".to_owned(),
-        1 => format!("A member can hold one proxy. {SECRET_PROXIES}"),
-        most => format!("A member can hold {most} proxies. {SECRET_PROXIES}"),
+        0 => t!("meeting-there-no-proxies"),
+        most => Text::paragraph([t!("meeting-member-can-hold", most), secret_proxies()]),
     };
     let weights = match rules.weighted {
-        true => "Votes count with the members' weights.",
-        false => "Every member has one vote.",
+        true => t!("meeting-votes-count-members-weights"),
+        false => t!("meeting-every-member-one-vote"),
     };
     let agenda = match rules.only_noticed {
-        true => "A meeting votes only on what its notice has named.",
-        false => "A meeting can also vote on proposals that its notice has not named.",
+        true => t!("meeting-meeting-votes-only"),
+        false => t!("meeting-meeting-can-also"),
     };
-    let end = format!(
-        "A vote ends {} seconds after its last call, and cannot be appealed.",
-        rules.last_call_s
-    );
-    vec![
-        notice,
-        quorum,
-        proxies,
-        weights.to_owned(),
-        agenda.to_owned(),
-        end,
-    ]
+    let end = t!("meeting-vote-ends-second", seconds = rules.last_call_s);
+    vec![notice, quorum, proxies, weights, agenda, end]
 }
 
-pub const SECRET_PROXIES: &str =
-    "In a secret vote, proxies count neither as votes nor for the quorum.";
-pub const NOT_NOTICED: &str = "This was not in the notice of the meeting.";
+#[must_use]
+pub fn secret_proxies() -> Text {
+    t!("meeting-secret-vote-proxies")
+}
 
 #[must_use]
-pub fn attendance(vote: &MeetingVote) -> String {
+pub fn attendance(vote: &MeetingVote) -> Text {
     match (vote.present, vote.represented) {
-        (1, 0) => "1 member was present when voting opened.".to_owned(),
-        (present, 0) => format!("{present} members were present when voting opened."),
-        (present, represented) => format!(
-            "When voting opened, {present} were present and {represented} represented by proxy."
-        ),
+        (present, 0) => t!("meeting-member-members-present", present),
+        (present, represented) => t!("meeting-when-voting-opened", present, represented),
     }
 }
 
@@ -80,8 +67,8 @@ mod tests {
         };
         let lax = meeting_rules(&rules);
         assert!(
-            lax[0].contains("without a period of notice")
-                && lax[1].starts_with("There is no quorum")
+            lax[0].to_string().contains("without a period of notice")
+                && lax[1].to_string().starts_with("There is no quorum")
         );
         (rules.quorum_share, rules.quorum_members) = ("1/7".parse().unwrap(), 5);
         assert_eq!(

@@ -8,9 +8,11 @@ mod seats;
 mod stv;
 
 use std::cmp::Reverse;
+use std::fmt::Display;
 
 use aegis_answers::plain;
 use aegis_answers::results::{OfferedOption, ProposalResults};
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::count::{
     BrokenTie, OptionNo, Runoff, RunoffRound, Schulze, TiedRunoff, Totals, Weight,
 };
@@ -20,12 +22,10 @@ use serde::de::DeserializeOwned;
 
 pub use self::funding::{FundedOption, Funding, GreedyFunding, RaisedShares};
 pub use self::seats::{ElectionCount, ElectionFigures, Vacancy};
-use crate::sentence::joined;
+use crate::sentence::name_list;
 
 /// The power of one vote. Counts have power in parts per billion.
 const VOTE_PPB: u128 = 1_000_000_000;
-/// The row for ballots that rank no remaining option.
-const EXHAUSTED: &str = "(exhausted ballots)";
 
 /// The count of a vote between options.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,15 +42,15 @@ pub enum OptionCount {
 pub struct CountSheet {
     pub table: FigureTable,
     /// Explains each stage of the single transferable vote, from the first. Empty with other methods.
-    pub stages: Vec<String>,
+    pub stages: Vec<Text>,
     /// Explains how ties were broken, or gives the full order.
-    pub notes: Vec<String>,
+    pub notes: Vec<Text>,
     /// Says which option leads, or what a budget vote leaves over.
-    pub conclusion: Vec<String>,
+    pub conclusion: Vec<Text>,
 }
 
 impl CountSheet {
-    const fn of(table: FigureTable) -> Self {
+    fn of(table: FigureTable) -> Self {
         Self {
             table,
             stages: Vec::new(),
@@ -64,14 +64,14 @@ impl CountSheet {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FigureTable {
     /// The heading above the names of the rows.
-    pub heading: &'static str,
-    pub rows: Vec<String>,
+    pub heading: Text,
+    pub rows: Vec<Text>,
     pub columns: Vec<FigureColumn>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FigureColumn {
-    pub heading: String,
+    pub heading: Text,
     /// `None` if there is no figure for the row.
     pub cells: Vec<Option<Figure>>,
 }
@@ -79,13 +79,13 @@ pub struct FigureColumn {
 /// A number of votes or of money.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Figure {
-    pub value: String,
+    pub value: Text,
     /// The part of the value that was added since the column before.
-    pub gained: Option<String>,
+    pub gained: Option<Text>,
 }
 
 impl Figure {
-    fn plain(value: String) -> Option<Self> {
+    fn plain(value: Text) -> Option<Self> {
         Some(Self {
             value,
             gained: None,
@@ -162,10 +162,10 @@ impl OptionCount {
             Self::Funded(funding) => return funding.sheet(options),
             Self::Election(election) => return election.sheet(options),
         };
-        let (who, how) = self.leader(options);
+
         CountSheet {
             notes,
-            conclusion: vec![format!("{who} {how}.")],
+            conclusion: vec![self.lead(options).1],
             ..CountSheet::of(table)
         }
     }
@@ -182,58 +182,80 @@ impl OptionCount {
         }
     }
 
-    /// Returns the leading option and the reason. Together they form a sentence.
+    /// Returns the leading option and the reason, in English. Together they form a sentence.
     #[must_use]
     pub fn leader<'n>(&self, names: impl Into<OptionNames<'n>>) -> (String, String) {
-        let names = names.into();
+        let (who, sentence) = self.lead(names.into());
+        let (who, sentence) = (who.to_string(), sentence.to_string());
+        let reason = sentence
+            .strip_prefix(&who)
+            .unwrap_or(&sentence)
+            .trim_start();
+        let reason = reason.strip_suffix('.').unwrap_or(reason).to_owned();
+        (who, reason)
+    }
+
+    /// Returns the leading option, and a sentence that begins with it in English.
+    fn lead(&self, names: OptionNames<'_>) -> (Text, Text) {
         match self {
             Self::Totals(totals) => match totals.leaders.as_slice() {
                 [leader] => {
                     let total = totals.options.get(usize::from(leader.0));
-                    let total = votes(total.map_or(0, |total| total.power));
-                    (names.of(*leader), format!("has the most votes, {total}"))
+                    let (who, total) = (
+                        names.of(*leader),
+                        vote_count(total.map_or(0, |total| total.power)),
+                    );
+                    (who.clone(), t!("count-most-votes", who, total))
                 }
                 tied => names.tied(tied),
             },
             Self::Runoff(runoff) => match (runoff.winner(), runoff.rounds.last()) {
                 (Some(winner), Some(last)) => {
                     let powers = last.continuing.values().map(|weight| weight.power);
-                    let whole = votes(powers.fold(0, u128::saturating_add));
+                    let whole = vote_count(powers.fold(0, u128::saturating_add));
                     let power = last
                         .continuing
                         .get(&winner)
                         .map_or(0, |weight| weight.power);
-                    let how = format!(
-                        "has more than half of the continuing votes, {} of {whole}",
-                        votes(power)
-                    );
-                    (names.of(winner), how)
+                    let who = names.of(winner);
+                    (
+                        who.clone(),
+                        t!("count-more-than-half", part = vote_count(power), who, whole),
+                    )
                 }
                 _ => names.tied(&[]),
             },
             Self::Schulze(schulze) => match schulze.winners.as_slice() {
                 [winner] => {
-                    let is_best = beaten(&schulze.pairwise, *winner) + 1 == schulze.pairwise.len();
-                    let how = if is_best {
-                        "is preferred to each of the others"
-                    } else {
-                        "wins along the strongest paths (Schulze); nobody is preferred to each of the others"
-                    };
-                    (names.of(*winner), how.to_owned())
+                    let who = names.of(*winner);
+                    let sentence =
+                        match beaten(&schulze.pairwise, *winner) + 1 == schulze.pairwise.len() {
+                            true => t!("count-preferred-each-others", who),
+                            false => t!("count-wins-along-strongest", who),
+                        };
+                    (who, sentence)
                 }
                 tied => names.tied(tied),
             },
             Self::Election(election) => election.leaders(names),
             Self::Funded(funding) => {
-                let funded: Vec<_> = funding.funded.iter().map(|funded| funded.option).collect();
-                match funded.as_slice() {
-                    [] => ("Nothing".to_owned(), "is funded".to_owned()),
-                    [one] => (names.of(*one), "is funded".to_owned()),
-                    several => (names.list(several), "are funded".to_owned()),
+                let funded = Vec::from_iter(funding.funded.iter().map(|funded| funded.option));
+                match funded.len() {
+                    0 => only_in_english("Nothing", "is funded"),
+                    1 => only_in_english(names.list(&funded), "is funded"),
+                    _ => only_in_english(names.list(&funded), "are funded"),
                 }
             }
         }
     }
+}
+
+/// Returns a leader and a sentence that only the command line shows.
+fn only_in_english(who: impl Display, reason: impl Display) -> (Text, Text) {
+    (
+        Text::untranslated(&who),
+        Text::untranslated(format_args!("{who} {reason}.")),
+    )
 }
 
 /// The parts of a full result from which a count is read.
@@ -291,35 +313,37 @@ impl<'n, T: AsRef<[String]> + ?Sized> From<&'n T> for OptionNames<'n> {
 }
 
 impl OptionNames<'_> {
-    const fn tie_order(self) -> &'static str {
+    fn tie_order(self) -> Text {
         match self.has_tie_order {
-            true => "the order for ties",
-            false => "the order of the ids",
+            true => t!("count-order-ties"),
+            false => t!("count-order-ids"),
         }
     }
 
-    fn of(self, OptionNo(place): OptionNo) -> String {
+    fn of(self, OptionNo(place): OptionNo) -> Text {
         let name = self.names.get(usize::from(place));
-        name.map_or_else(|| format!("option {place}"), |name| plain(name))
+        name.map_or_else(|| t!("count-option", place), |name| plain(name).to_text())
     }
 
-    fn list(self, options: &[OptionNo]) -> String {
+    fn list(self, options: &[OptionNo]) -> Text {
         let names: Vec<_> = options.iter().map(|option| self.of(*option)).collect();
-        joined(&names)
+        name_list(&names)
     }
 
     /// Describes a tie for the first place, which the ledger breaks by the order of the ids. Without options, no ballot names
     /// any.
-    fn tied(self, options: &[OptionNo]) -> (String, String) {
+    fn tied(self, options: &[OptionNo]) -> (Text, Text) {
         match options.split_first() {
-            None => ("Nobody".to_owned(), "is named by a ballot".to_owned()),
+            None => (t!("count-nobody"), t!("count-nobody-named-ballot")),
             Some((first, others)) => {
-                let others = self.list(others);
+                let (who, others) = (self.of(*first), self.list(others));
                 (
-                    self.of(*first),
-                    format!(
-                        "is tied with {others} and comes first in {}",
-                        self.tie_order()
+                    who.clone(),
+                    t!(
+                        "count-tied-comes-first",
+                        order = self.tie_order(),
+                        who,
+                        others
                     ),
                 )
             }
@@ -338,6 +362,25 @@ pub fn votes(ppb: u128) -> String {
     )
 }
 
+/// Like [`votes`], for a message.
+#[must_use]
+pub fn vote_count(ppb: u128) -> Text {
+    Text::number(votes(ppb))
+}
+
+/// Names the row for ballots that rank no remaining option.
+fn exhausted_row() -> Text {
+    t!("count-exhausted-ballots")
+}
+
+/// Joins the rules that have broken a tie.
+fn in_turn(rules: Vec<Text>) -> Text {
+    let joined = rules
+        .into_iter()
+        .reduce(|first, next| t!("count-then", first, next));
+    joined.unwrap_or_default()
+}
+
 /// The options with their votes, the strongest first.
 fn by_votes(totals: &[Weight]) -> Vec<(OptionNo, &Weight)> {
     let mut options: Vec<_> = (0..).map(OptionNo).zip(totals).collect();
@@ -348,16 +391,16 @@ fn by_votes(totals: &[Weight]) -> Vec<(OptionNo, &Weight)> {
 fn totals_table(totals: &[Weight], names: OptionNames<'_>) -> FigureTable {
     let options = by_votes(totals);
     FigureTable {
-        heading: "Option",
+        heading: t!("count-heading-option"),
         rows: options
             .iter()
             .map(|(option, _)| names.of(*option))
             .collect(),
         columns: vec![FigureColumn {
-            heading: "Votes".to_owned(),
+            heading: t!("count-votes"),
             cells: options
                 .iter()
-                .map(|(_, weight)| Figure::plain(votes(weight.power)))
+                .map(|(_, weight)| Figure::plain(vote_count(weight.power)))
                 .collect(),
         }],
     }
@@ -387,13 +430,13 @@ fn runoff_table(runoff: &Runoff, names: OptionNames<'_>) -> FigureTable {
         (1..)
             .zip(before.zip(&runoff.rounds))
             .map(|(number, (before, round)): (u32, _)| FigureColumn {
-                heading: format!("Round {number}"),
+                heading: t!("count-round", number),
                 cells: round_cells(round, before, &order),
             });
     let rows = order.iter().map(|option| names.of(*option));
     FigureTable {
-        heading: "Option",
-        rows: rows.chain([EXHAUSTED.to_owned()]).collect(),
+        heading: t!("count-heading-option"),
+        rows: rows.chain([exhausted_row()]).collect(),
         columns: columns.collect(),
     }
 }
@@ -408,10 +451,10 @@ fn round_cells(
     let elimination = before.and_then(|round| round.elimination.as_ref());
     let transfers = elimination.map(|elimination| &elimination.transfers);
     let figure = |weight: &Weight, gained: Option<&Weight>| Figure {
-        value: votes(weight.power),
+        value: vote_count(weight.power),
         gained: gained
             .filter(|gained| gained.power > 0)
-            .map(|gained| votes(gained.power)),
+            .map(|gained| vote_count(gained.power)),
     };
     let cells = order.iter().map(|option| {
         let weight = round.continuing.get(option)?;
@@ -424,7 +467,7 @@ fn round_cells(
 }
 
 /// Explains how ties between the weakest options were broken.
-fn ties(runoff: &Runoff, names: OptionNames<'_>) -> Vec<String> {
+fn ties(runoff: &Runoff, names: OptionNames<'_>) -> Vec<Text> {
     let eliminations = (1_u32..).zip(&runoff.rounds);
     let eliminations =
         eliminations.filter_map(|(number, round)| Some((number, round.elimination.as_ref()?)));
@@ -440,14 +483,19 @@ fn ties(runoff: &Runoff, names: OptionNames<'_>) -> Vec<String> {
     ties.collect()
 }
 
-fn describe_tie(round: u32, tie: &BrokenTie, leaver: &str, names: OptionNames<'_>) -> String {
-    let rounds = tie.rounds.iter().map(|round| format!("round {round}"));
-    let by_id = tie.by_id.then(|| names.tie_order().to_owned());
+fn describe_tie(round: u32, tie: &BrokenTie, leaver: &Text, names: OptionNames<'_>) -> Text {
+    let rounds = tie
+        .rounds
+        .iter()
+        .map(|round| t!("count-round-round", round));
+    let by_id = tie.by_id.then(|| names.tie_order());
     let decided: Vec<_> = rounds.chain(by_id).collect();
-    format!(
-        "After round {round} {} were tied for the fewest votes; {} decided that {leaver} is eliminated.",
-        names.list(&tie.options),
-        decided.join(" and then ")
+    t!(
+        "count-after-round-tied",
+        tied = names.list(&tie.options),
+        rule = in_turn(decided),
+        round,
+        leaver
     )
 }
 
@@ -467,15 +515,12 @@ fn beaten(pairwise: &[Vec<u128>], option: OptionNo) -> usize {
 }
 
 /// Writes Schulze's order, from groups of equal options.
-fn full_order(order: &[Vec<OptionNo>], names: OptionNames<'_>) -> String {
+fn full_order(order: &[Vec<OptionNo>], names: OptionNames<'_>) -> Text {
     let groups = order.iter().map(|group| {
         let group: Vec<_> = group.iter().map(|option| names.of(*option)).collect();
-        group.join(" = ")
+        Text::joined(group, " = ")
     });
-    format!(
-        "The full order is {}.",
-        groups.collect::<Vec<_>>().join(" > ")
-    )
+    t!("count-full-order", order = Text::joined(groups, " > "))
 }
 
 fn pairs_table(
@@ -487,20 +532,20 @@ fn pairs_table(
     let columns = (1_u32..).zip(&order).map(|(number, column)| {
         let cells = order.iter().map(|row| {
             Figure::plain(match row == column {
-                true => "-".to_owned(),
-                false => votes(preferring(pairwise, *row, *column)),
+                true => "-".to_text(),
+                false => vote_count(preferring(pairwise, *row, *column)),
             })
         });
         FigureColumn {
-            heading: format!("Over {number}"),
+            heading: t!("count-over", number),
             cells: cells.collect(),
         }
     });
     let rows = (1_u32..).zip(&order);
     FigureTable {
-        heading: "Preferred",
+        heading: t!("count-preferred"),
         rows: rows
-            .map(|(number, option)| format!("{number} {}", names.of(*option)))
+            .map(|(number, option)| Text::paragraph([number.to_text(), names.of(*option)]))
             .collect(),
         columns: columns.collect(),
     }

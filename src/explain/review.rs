@@ -2,6 +2,7 @@
 
 use aegis_answers::outcomes::DecisionOutcomes;
 use aegis_answers::proposals::Proposal;
+use aegis_language::{Text, t};
 
 use crate::time::{duration, local};
 
@@ -18,18 +19,18 @@ pub fn report_due(proposal: &Proposal) -> Option<String> {
 
 /// Returns the sentences that a reader needs to interpret the numbers of reports.
 #[must_use]
-pub fn outcome_remarks(outcomes: &DecisionOutcomes) -> Vec<String> {
+pub fn outcome_remarks(outcomes: &DecisionOutcomes) -> Vec<Text> {
     let all = &outcomes.all;
     let mut remarks = vec![match all.carried_out {
-        0 => "No decision was carried out yet.".to_owned(),
-        _ => "Reports are the word of those who wrote them.".to_owned(),
+        0 => t!("outcomes-no-decision-carried"),
+        _ => t!("outcomes-reports-word-those"),
     }];
     if all.ran > 0 {
-        remarks.push("If an approved action ran, it ended without an error. That says nothing about its effect.".to_owned());
+        remarks.push(t!("outcomes-if-approved-action"));
     }
     if !outcomes.complete {
         let analysed = outcomes.analysed;
-        remarks.push(format!("Only the newest {analysed} proposals are counted."));
+        remarks.push(t!("outcomes-only-newest-proposal", analysed));
     }
     remarks
 }

@@ -1,6 +1,7 @@
 //! Explains how a vote is decided.
 
 use aegis_answers::results::Counting;
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{Majority, Method, Ratio, Terms};
 
 use crate::results::{exact_percent, share_name};
@@ -8,32 +9,26 @@ use crate::standing;
 
 /// Says in a few sentences how a vote with these terms is decided. `quorum` is the number of voters that must take part.
 #[must_use]
-pub fn rules(terms: &Terms, counting: Option<&Counting>, quorum: u64) -> Vec<String> {
+pub fn rules(terms: &Terms, counting: Option<&Counting>, quorum: u64) -> Vec<Text> {
     let method = Method::ALL
         .into_iter()
         .chain([Method::KOfN])
         .find(|method| method.as_str() == terms.method);
     let Some(method) = method else {
-        return vec![format!("It is decided by the method {}.", terms.method)];
+        return vec![t!("rules-decided-method", method = terms.method)];
     };
     if method == Method::KOfN {
-        return vec![match quorum {
-            1 => "One person has to approve.".to_owned(),
-            needed => format!("{needed} people have to approve."),
-        }];
+        return vec![t!("rules-one-person-people-approve", needed = quorum)];
     }
     let mut sentences = vec![match counting.map_or(1, |counting| counting.seats) {
         1 => winner(method, terms),
         seats => winners(method, seats),
     }];
     if let Some(limit) = counting.and_then(|counting| counting.choose) {
-        sentences.push(format!("Each voter can choose at most {limit}."));
+        sentences.push(t!("rules-each-voter-can", limit));
     }
     if counting.is_some_and(|counting| counting.complete) {
-        sentences.push(
-            "If money is left, all shares are raised until nothing more fits into the budget."
-                .to_owned(),
-        );
+        sentences.push(t!("rules-if-money-left"));
     }
     sentences.extend(standing::rules(counting));
     sentences.extend(
@@ -42,113 +37,89 @@ pub fn rules(terms: &Terms, counting: Option<&Counting>, quorum: u64) -> Vec<Str
             .flat_map(|it| majority_rules(it, !terms.options.is_empty())),
     );
     if quorum > 1 && method != Method::Unanimous {
-        sentences.push(format!("At least {quorum} people must vote."));
+        sentences.push(t!("rules-least-person-people", quorum));
     }
     if terms.critical {
-        sentences.push("Most of the trusted members must be for it, too.".to_owned());
+        sentences.push(t!("rules-most-trusted-members"));
     }
     if terms.max_rounds > 1 {
         let rounds = terms.max_rounds;
-        sentences.push(format!(
-            "If there is no decision, everybody votes again, in up to {rounds} rounds."
-        ));
+        sentences.push(t!("rules-if-there-no", rounds));
     }
     sentences
 }
 
 /// Says what wins the vote.
-fn winner(method: Method, terms: &Terms) -> String {
+fn winner(method: Method, terms: &Terms) -> Text {
     let share = terms
         .threshold
         .parse()
-        .map_or_else(|_| terms.threshold.clone(), share_text);
+        .map_or_else(|_| terms.threshold.to_text(), share_text);
     let has_options = !terms.options.is_empty();
     match method {
         Method::SimpleMajority | Method::SuperMajority => {
-            format!("It passes if {share} of the votes for and against are for it.")
+            t!("rules-passes-if-votes-against", share)
         }
-        Method::Unanimous => "It passes only if everybody who may vote is for it.".to_owned(),
-        Method::ConfidenceWeighted => format!(
-            "The surer you are, the more your vote counts. A side needs {share} of that weight."
-        ),
+        Method::Unanimous => t!("rules-passes-only-if"),
+        Method::ConfidenceWeighted => t!("rules-surer-you-more", share),
         Method::Quadratic if has_options => {
-            "You share your credits between the options. Four times as many credits count twice as much. The option \
-             with the most support wins."
-                .to_owned()
+            t!("rules-you-share-your")
         }
-        Method::Quadratic => format!(
-            "You spend credits on a side. Four times as many credits count twice as much. It passes with {share} of \
-             the support."
-        ),
-        Method::Plurality => "The option with the most votes wins.".to_owned(),
-        Method::Approval => "The option that the most voters approve of wins.".to_owned(),
+        Method::Quadratic => t!("rules-you-spend-credits", share),
+        Method::Plurality => t!("rules-option-most-votes-wins"),
+        Method::Approval => t!("rules-option-most-voters"),
         Method::RankedChoice => {
-            "An option wins with more than half of the votes. Until one has that, the weakest option is eliminated, \
-             and its votes go to the next choice on each ballot."
-                .to_owned()
+            t!("rules-option-wins-more")
         }
         Method::Condorcet => {
-            "The option that most voters prefer to each of the others wins.".to_owned()
+            t!("rules-option-most-voters-prefer")
         }
-        Method::Budget => format!(
-            "Every voter has an equal share of the budget of {}. An option is funded if those who approve of it can pay \
-             for it from their shares.",
-            terms.budget
-        ),
-        Method::KOfN => String::new(),
+        Method::Budget => t!("rules-every-voter-equal", budget = terms.budget),
+        Method::KOfN => Text::default(),
     }
 }
 
 /// Says what wins a seat if there are several.
-fn winners(method: Method, seats: u32) -> String {
+fn winners(method: Method, seats: u32) -> Text {
     match method {
-        Method::RankedChoice => format!(
-            "There are {seats} seats. An option is elected when it has enough votes for one. Votes that it does not \
-             need, and those of the weakest option, go to the next choice on each ballot."
-        ),
-        Method::Condorcet => format!(
-            "The options are put in order by comparing each with each other one. The first {seats} are elected."
-        ),
-        Method::Quadratic => format!(
-            "You share your credits between the options. Four times as many credits count twice as much. The {seats} \
-             options with the most support are elected."
-        ),
-        _ => format!("The {seats} options with the most votes are elected."),
+        Method::RankedChoice => t!("rules-there-one-seat", seats),
+        Method::Condorcet => t!("rules-options-put-order", seats),
+        Method::Quadratic => t!("rules-you-share-your-credits", seats),
+        _ => t!("rules-options-most-votes-elected", seats),
     }
 }
 
 /// Puts a threshold into words. Because a tie rejects, one half means more than half.
 #[must_use]
-pub fn share_text(threshold: Ratio) -> String {
-    match (share_name(threshold.ppb()), threshold.to_string()) {
-        (Some(name), _) if name.starts_with("more than") => name,
-        (Some(name), _) => format!("at least {name}"),
-        (None, fraction) if fraction.contains('/') => format!("at least {fraction}"),
-        (None, _) => format!("at least {}", exact_percent(threshold.ppb())),
-    }
+pub fn share_text(threshold: Ratio) -> Text {
+    let share = match (share_name(threshold.ppb()), threshold.to_string()) {
+        (Some(name), _) if name.is_exceeded => return name.words,
+        (Some(name), _) => name.words,
+        (None, fraction) if fraction.contains('/') => fraction.to_text(),
+        (None, _) => exact_percent(threshold.ppb()),
+    };
+    t!("share-at-least", share)
 }
 
 /// Says what the settings `majority` and `none_of_these` mean, in a sentence for each one that a vote has.
-fn majority_rules(counting: &Counting, has_options: bool) -> impl Iterator<Item = String> + use<> {
+fn majority_rules(counting: &Counting, has_options: bool) -> impl Iterator<Item = Text> + use<> {
     let majority = counting
         .majority
         .as_ref()
         .and_then(|majority| majority.known())
         .map(|majority| match (majority, has_options) {
             (Majority::Absolute, _) => {
-                "To win, an option needs more than half of the ballots that do not abstain."
+                t!("rules-win-option-needs")
             }
             (Majority::Present, true) => {
-                "To win, an option needs more than half of all who are present or represented."
+                t!("rules-win-option-needs-more")
             }
             (Majority::Present, false) => {
-                "Whoever is present and abstains or does not vote counts against it."
+                t!("rules-whoever-present-abstains")
             }
         });
-    let none = counting
-        .none_of_these
-        .then_some("If the option for none of them wins, the seat stays empty.");
-    majority.into_iter().chain(none).map(str::to_owned)
+    let none = counting.none_of_these.then_some(t!("rules-if-option-none"));
+    majority.into_iter().chain(none)
 }
 
 #[cfg(test)]
@@ -202,9 +173,11 @@ mod tests {
     fn every_method_has_an_explanation() {
         for method in Method::ALL.into_iter().chain([Method::KOfN]) {
             let sentences = rules(&terms(method, "0.5"), None, 2);
-            assert!(!sentences.join("").is_empty(), "{method:?}");
+            assert!(!Text::paragraph(&sentences).is_empty(), "{method:?}");
             assert!(
-                sentences.iter().all(|sentence| sentence.ends_with('.')),
+                sentences
+                    .iter()
+                    .all(|sentence| sentence.to_string().ends_with('.')),
                 "{sentences:?}"
             );
         }

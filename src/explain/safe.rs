@@ -1,6 +1,7 @@
 //! Says in words what a transaction of a Safe would do.
 
 use aegis_crypto::evm::{Address, CallData, OwnerChange, PlainCall};
+use aegis_language::{Text, ToText as _, t};
 use aegis_ledger::{SafeAction, SafeRequest, Wallet};
 
 use crate::sentence::Facts;
@@ -19,23 +20,27 @@ pub(crate) fn transaction_facts(request: &SafeRequest) -> Facts {
             value_wei: *value_wei,
             data: data.clone(),
         }),
-        SafeAction::RemoveModule(removal) => vec![("removes module", removal.module.to_string())],
+        SafeAction::RemoveModule(removal) => vec![(
+            t!("safe-label-removes-module"),
+            Text::verbatim(removal.module),
+        )],
         SafeAction::ChangeOwners(change) => owner_facts(*change, request.threshold),
-        SafeAction::Empty => vec![("does", "nothing but use its nonce".to_owned())],
+        SafeAction::Empty => vec![(t!("safe-label-does"), t!("safe-only-nonce"))],
     };
+    let nonce = Text::verbatim(request.nonce);
     let nonce = match request.replace {
-        true => format!("{}, in place of an earlier request", request.nonce),
-        false => request.nonce.to_string(),
+        true => t!("safe-nonce-replaces", nonce),
+        false => nonce,
     };
-    let signed_by = format!(
-        "{} of {} owners, as the requester states",
-        request.threshold,
-        request.owners.len()
+    let signed_by = t!(
+        "safe-signed-by-owners",
+        need = request.threshold,
+        owners = request.owners.len()
     );
     facts.extend([
-        ("Safe", wallet(request.wallet)),
-        ("nonce", nonce),
-        ("signed by", signed_by),
+        ("Safe".to_text(), wallet(request.wallet)),
+        (t!("safe-label-nonce"), nonce),
+        (t!("safe-label-signed-by"), signed_by),
     ]);
     facts
 }
@@ -47,55 +52,55 @@ fn owner_facts(change: OwnerChange, present: u8) -> Facts {
         OwnerChange::Remove { old, threshold, .. } => (Some(old), None, threshold),
         OwnerChange::Threshold { threshold } => (None, None, threshold),
     };
-    let old = old.map(|old| ("removes owner", old.to_string()));
-    let new = new.map(|new| ("adds owner", new.to_string()));
+    let old = old.map(|old| (t!("safe-label-removes-owner"), Text::verbatim(old)));
+    let new = new.map(|new| (t!("safe-label-adds-owner"), Text::verbatim(new)));
     let threshold = (
-        "threshold",
-        format!("{threshold} owners must sign afterwards"),
+        t!("safe-label-threshold"),
+        t!("safe-owners-afterwards", threshold),
     );
     old.into_iter().chain(new).chain([threshold]).collect()
 }
 
 fn call_facts(outer: &PlainCall) -> Facts {
-    let amount =
-        |call: &PlainCall| format!("{} ETH (or of the chain's own coin)", ether(call.value_wei));
-    let mut facts = vec![("pays", amount(outer)), ("to", outer.to.to_string())];
+    let amount = |call: &PlainCall| t!("safe-amount", amount = ether(call.value_wei));
+    let calls = |how| (t!("safe-label-calls"), how);
+    let mut facts = vec![
+        (t!("safe-label-pays"), amount(outer)),
+        (t!("safe-label-pays-to"), Text::verbatim(outer.to)),
+    ];
     match PlainCall::executed_by(&outer.data) {
         Some(inner) => {
             facts.extend([
-                (
-                    "calls it",
-                    "as a second Safe, to execute a transaction".to_owned(),
-                ),
-                ("which pays", amount(&inner)),
-                ("and pays to", inner.to.to_string()),
+                calls(t!("safe-second-executes")),
+                (t!("safe-label-second-pays"), amount(&inner)),
+                (t!("safe-label-second-pays-to"), Text::verbatim(inner.to)),
             ]);
-            facts.extend(
-                (!inner.data.is_empty()).then(|| match inner.to == outer.to {
-                    true => (
-                        "and calls it",
-                        "with data that can change the second Safe's owners or modules".to_owned(),
-                    ),
-                    false => ("and calls it", call(&inner.data)),
-                }),
-            );
+            facts.extend((!inner.data.is_empty()).then(|| {
+                let how = match inner.to == outer.to {
+                    true => t!("safe-second-changes"),
+                    false => call(&inner.data),
+                };
+                (t!("safe-label-second-calls"), how)
+            }));
         }
-        None => facts.extend((!outer.data.is_empty()).then(|| ("calls it", call(&outer.data)))),
+        None => facts.extend((!outer.data.is_empty()).then(|| calls(call(&outer.data)))),
     }
-    facts.extend((!outer.data.is_empty()).then(|| ("data", outer.data.to_string())));
-    facts.extend(loss(outer).map(|loss| ("warning", loss.to_owned())));
+    facts.extend(
+        (!outer.data.is_empty()).then(|| (t!("safe-label-data"), Text::verbatim(&outer.data))),
+    );
+    facts.extend(loss(outer).map(|loss| (t!("signer-label-warning"), loss)));
     facts
 }
 
 /// Says why nobody could ever get back what a call sends, if that is so.
 #[must_use]
-pub fn loss(call: &PlainCall) -> Option<&'static str> {
+pub fn loss(call: &PlainCall) -> Option<Text> {
     let recipient = token_call(&call.data, TRANSFER).map(|(to, _)| to);
     if (call.to == Address::ZERO && call.value_wei > 0) || recipient == Some(Address::ZERO) {
-        return Some("whatever is sent to the zero address is lost for ever");
+        return Some(t!("safe-lost-at-zero"));
     }
     if recipient == Some(call.to) {
-        return Some("tokens that are sent to their own contract are usually lost for ever");
+        return Some(t!("safe-lost-at-contract"));
     }
     loss(&PlainCall::executed_by(&call.data)?)
 }
@@ -110,33 +115,28 @@ fn token_call(data: &CallData, function: &str) -> Option<(Address, Option<u128>)
 }
 
 /// Describes the two calls that move tokens, and warns of all others.
-fn call(data: &CallData) -> String {
-    let units =
-        |number: Option<u128>| number.map_or("an unlimited number".to_owned(), |it| it.to_string());
-    if let Some((to, number)) = token_call(data, TRANSFER) {
-        return format!(
-            "as a token, to send {} of its smallest units to {to}",
-            units(number)
-        );
+fn call(data: &CallData) -> Text {
+    let call_of =
+        |function| token_call(data, function).map(|(to, number)| (Text::verbatim(to), number));
+    // ERC-20 and ERC-721 have the same function `approve`, and only the contract knows which it is.
+    match (call_of(TRANSFER), call_of("approve(address,uint256)")) {
+        (Some((to, Some(number))), _) => t!("safe-token-sends", number, to),
+        (Some((to, None)), _) => t!("safe-token-sends-unlimited", to),
+        (_, Some((to, Some(number)))) => t!("safe-token-allows", to, number),
+        (_, Some((to, None))) => t!("safe-token-allows-unlimited", to),
+        (None, None) => match data.arguments::<1>("approveHash(bytes32)") {
+            Some(_) => t!("safe-second-approves"),
+            None => t!("safe-unknown-data"),
+        },
     }
-    // ERC-20 and ERC-721 have the same function, and only the contract knows which it is.
-    if let Some((to, number)) = token_call(data, "approve(address,uint256)") {
-        let nft = number.map_or("at the end of the data".to_owned(), |it| it.to_string());
-        return format!(
-            "as a token, to let {to} take {} of its smallest units at any time; or as a collection of NFTs, to let it take the \
-             NFT with the number {nft}",
-            units(number)
-        );
-    }
-    match data.arguments::<1>("approveHash(bytes32)") {
-        Some(_) => "as a second Safe, to approve a transaction that may move all of its money; the request shows only the hash",
-        None => "with data that Aegis cannot explain, and that may move any token of the Safe",
-    }
-    .to_owned()
 }
 
-pub(crate) fn wallet(wallet: Wallet) -> String {
-    format!("{} on the chain {}", wallet.address, wallet.chain_id)
+pub(crate) fn wallet(wallet: Wallet) -> Text {
+    t!(
+        "safe-on-chain",
+        address = Text::verbatim(wallet.address),
+        chain = Text::verbatim(wallet.chain_id)
+    )
 }
 
 /// Writes an amount in ether, exactly and without trailing zeros.
@@ -156,7 +156,7 @@ mod tests {
     const TOKEN: &str = "0x5FbDB2315678afecb367f032d93F642f64180aa3";
 
     fn call_of(data: &str) -> String {
-        call(&data.parse().unwrap())
+        call(&data.parse().unwrap()).to_string()
     }
 
     #[test]
@@ -231,14 +231,16 @@ mod tests {
     #[test]
     fn the_transaction_of_a_second_safe_is_shown() {
         let facts = call_facts(&through_second_safe(transfer(PARTY)));
-        assert_eq!(facts[4], ("and pays to", TOKEN.to_owned()));
+        assert_eq!(facts[4].0, "and pays to");
+        assert_eq!(facts[4].1, TOKEN);
         assert!(
             facts[5]
                 .1
+                .to_string()
                 .contains(&format!("send 5 of its smallest units to {PARTY}")),
             "{facts:?}"
         );
         let hash = CallData::call("approveHash(bytes32)", &[[7; 32]]);
-        assert!(call(&hash).contains("shows only the hash"));
+        assert!(call(&hash).to_string().contains("shows only the hash"));
     }
 }

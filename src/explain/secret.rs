@@ -1,33 +1,32 @@
 //! Explains what a secret vote waits for, and why it is repeated.
 
 use aegis_answers::proposals::{SecretRound, SecretRoundStage};
+use aegis_language::{Text, t};
 
 /// Says why the round takes no ballots. Returns `None` while it is open.
 #[must_use]
-pub fn closed_round(round: &SecretRound) -> Option<String> {
+pub fn closed_round(round: &SecretRound) -> Option<Text> {
     match round.stage {
         SecretRoundStage::Open => None,
-        SecretRoundStage::Sealed => Some(format!(
-            "closed, waits for {} to decrypt",
-            round.waits_for.join(", ")
+        SecretRoundStage::Sealed => Some(t!(
+            "secret-closed-waits-decrypt",
+            seats = Text::series(&round.waits_for)
         )),
-        SecretRoundStage::Void => Some("closed, waits for a new key to begin again".to_owned()),
+        SecretRoundStage::Void => Some(t!("secret-closed-waits-new")),
     }
 }
 
 /// Says why everybody has to vote again. Returns `None` in the first round.
 #[must_use]
-pub fn repeated_round(round: &SecretRound) -> Option<String> {
+pub fn repeated_round(round: &SecretRound) -> Option<Text> {
     let why = match round.repeated.as_deref()? {
-        "restore" => "the cluster was restored from a backup",
-        "appeal" => "an appeal was upheld",
-        "omission" => "the count left out ballots, or voting was too short",
-        "administrator" => "an administrator has restarted the vote, or has replaced the committee",
-        _ => "the vote is repeated",
+        "restore" => t!("secret-cluster-restored-from-backup"),
+        "appeal" => t!("secret-appeal-upheld"),
+        "omission" => t!("secret-count-left-out"),
+        "administrator" => t!("secret-administrator-restarted-vote"),
+        _ => t!("secret-vote-repeated"),
     };
-    Some(format!(
-        "{why}, so earlier ballots do not count and everybody votes again"
-    ))
+    Some(t!("secret-earlier-ballots-do", why))
 }
 
 /// Warns that the result depends on fewer seats than usual. Returns `None` if every seat has a share of the key.
@@ -44,9 +43,6 @@ pub fn missing_shares(round: &SecretRound) -> Option<String> {
 
 /// Says how many delegations do not count in a secret vote.
 #[must_use]
-pub fn ignored_delegations(count: u64) -> String {
-    match count {
-        1 => "1 delegation does not count, since the vote is secret".to_owned(),
-        count => format!("{count} delegations do not count, since the vote is secret"),
-    }
+pub fn ignored_delegations(count: u64) -> Text {
+    t!("secret-delegation-does-delegations", count)
 }

@@ -1,7 +1,9 @@
 //! Turns short texts into sentences.
 
+use aegis_language::{Text, ToText, t};
+
 /// Names and values. A value can contain a requester's text, but no control characters.
-pub type Facts = Vec<(&'static str, String)>;
+pub type Facts = Vec<(Text, Text)>;
 
 /// Formats an error message as a sentence, with a capital letter and a full stop.
 #[must_use]
@@ -32,17 +34,32 @@ pub fn separator<T: AsRef<str>>(names: &[T]) -> &'static str {
 
 /// Joins names, like `ann, ben and cem`. If there are several and one has a comma, all are put in quotes.
 #[must_use]
-pub fn joined<T: AsRef<str>>(names: &[T]) -> String {
-    let names = names.iter().map(AsRef::as_ref);
-    let needs_quotes = names.len() > 1 && names.clone().any(|name| name.contains(','));
-    let names = names.map(|name| match needs_quotes {
-        true => format!("“{name}”"),
-        false => name.to_owned(),
-    });
-    match names.collect::<Vec<_>>().as_slice() {
-        [rest @ .., last] if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-        names => names.concat(),
+pub fn name_list<T: ToText>(names: &[T]) -> Text {
+    let names = Vec::from_iter(names.iter().map(T::to_text));
+    let needs_quotes = names.len() > 1 && has_comma(&names);
+    Text::list(names.into_iter().map(|name| match needs_quotes {
+        true => t!("language-quoted", name),
+        false => name,
+    }))
+}
+
+/// Joins names with the [`separator`] that they need.
+#[must_use]
+pub fn name_series(names: &[Text]) -> Text {
+    match has_comma(names) {
+        true => Text::joined(names, "; "),
+        false => Text::series(names),
     }
+}
+
+fn has_comma(names: &[Text]) -> bool {
+    names.iter().any(|name| name.to_string().contains(','))
+}
+
+/// Like [`name_list`], in English.
+#[must_use]
+pub fn joined<T: AsRef<str>>(names: &[T]) -> String {
+    name_list(&Vec::from_iter(names.iter().map(T::as_ref))).to_string()
 }
 
 #[cfg(test)]

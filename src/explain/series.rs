@@ -1,13 +1,14 @@
 //! Explains recurring votes.
 
 use aegis_answers::proposals::{Proposal, SeriesPlan, SeriesPosition};
+use aegis_language::{Text, t};
 use aegis_ledger::{Interval, Status};
 
 use crate::time::local;
 
 /// Says which vote of a series a proposal is, and how the series continues. Returns `None` if the vote does not recur.
 #[must_use]
-pub fn series_text(proposal: &Proposal) -> Option<String> {
+pub fn series_text(proposal: &Proposal) -> Option<Text> {
     let is_waiting = proposal.status == Status::Draft || proposal.status == Status::Review;
     let state = &proposal.state;
     describe(state.series.as_ref(), state.repeats.as_ref(), is_waiting)
@@ -18,45 +19,52 @@ fn describe(
     position: Option<&SeriesPosition>,
     plan: Option<&SeriesPlan>,
     is_waiting: bool,
-) -> Option<String> {
+) -> Option<Text> {
     let place = position.map(|position| position.place);
     let place = place.or(plan.map(|_| 1))?;
     let times = plan.and_then(|plan| plan.times);
-    let of = times.map_or_else(String::new, |times| format!(" of {times}"));
-    let how_often = plan.map_or_else(String::new, |plan| format!(", {}", plan_text(plan)));
+    let vote = match times {
+        Some(times) => t!("series-vote", place, times),
+        None => t!("series-vote-place", place),
+    };
     let first = position
         .map(|position| position.first)
         .filter(|_| place > 1);
-    let since = first.map_or_else(String::new, |first| format!(", since {first}"));
+    let since = first.map(|first| t!("series-since", first = first.to_string()));
     let next = match position.map(|position| (&position.next, &position.ended)) {
-        Some((Some(next), _)) => format!("{next} follows; cancelling it ends the series"),
-        Some((None, Some(reason))) => format!("no other vote follows: {reason}"),
-        _ if times == Some(place) => "it is the last one".to_owned(),
-        _ if is_waiting => "cancelling it ends the series".to_owned(),
-        _ => "no other vote is planned".to_owned(),
+        Some((Some(next), _)) => t!(
+            "series-follows-cancelling-ends-series",
+            next = next.to_string()
+        ),
+        Some((None, Some(reason))) => t!(
+            "series-no-other-vote-follows",
+            reason = Text::untranslated(reason)
+        ),
+        _ if times == Some(place) => t!("series-last-one"),
+        _ if is_waiting => t!("series-cancelling-ends-series"),
+        _ => t!("series-no-other-vote-planned"),
     };
-    Some(format!("vote {place}{of}{how_often}{since}; {next}"))
+    Some(t!(
+        "series-place-and-next",
+        place = Text::series([Some(vote), plan.map(plan_text), since]),
+        next
+    ))
 }
 
-fn plan_text(plan: &SeriesPlan) -> String {
+fn plan_text(plan: &SeriesPlan) -> Text {
     let every = match plan.every {
-        Interval::Minutes(1) => "every minute".to_owned(),
-        Interval::Hours(1) => "hourly".to_owned(),
-        Interval::Days(1) => "daily".to_owned(),
-        Interval::Weeks(1) => "weekly".to_owned(),
-        Interval::Months(1) => "monthly".to_owned(),
-        Interval::Months(12) => "yearly".to_owned(),
-        Interval::Minutes(count) => format!("every {count} minutes"),
-        Interval::Hours(count) => format!("every {count} hours"),
-        Interval::Days(count) => format!("every {count} days"),
-        Interval::Weeks(count) => format!("every {count} weeks"),
-        Interval::Months(count) => format!("every {count} months"),
+        Interval::Months(12) => t!("series-yearly"),
+        Interval::Minutes(count) => t!("series-every-minute-every-minutes", count),
+        Interval::Hours(count) => t!("series-hourly-every-hours", count),
+        Interval::Days(count) => t!("series-daily-every-days", count),
+        Interval::Weeks(count) => t!("series-weekly-every-weeks", count),
+        Interval::Months(count) => t!("series-monthly-every-months", count),
     };
-    let zone = plan.time_zone.as_ref();
-    let zone = zone.map_or_else(String::new, |zone| format!(" in {zone} time"));
-    let until = plan.until.map(|until| local(until.timestamp()));
-    let until = until.map_or_else(String::new, |until| format!(" until {until}"));
-    format!("{every}{zone}{until}")
+    let zone = plan.time_zone.as_ref().map(|zone| t!("series-time", zone));
+    let until = plan
+        .until
+        .map(|until| t!("series-until", until = local(until.timestamp())));
+    Text::paragraph([Some(every), zone, until])
 }
 
 #[cfg(test)]
@@ -68,7 +76,7 @@ mod tests {
     fn told(position: &Value, plan: &Value, is_waiting: bool) -> Option<String> {
         let position: Option<_> = serde_json::from_str(&position.to_string()).unwrap();
         let plan: Option<_> = serde_json::from_str(&plan.to_string()).unwrap();
-        describe(position.as_ref(), plan.as_ref(), is_waiting)
+        describe(position.as_ref(), plan.as_ref(), is_waiting).map(|text| text.to_string())
     }
 
     #[test]

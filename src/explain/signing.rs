@@ -3,6 +3,7 @@
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::plain;
 use aegis_answers::proposals::Proposal;
+use aegis_language::{Text, ToText as _, t};
 use aegis_ledger::{
     AgentId, BallotRequest, Document, Name, NamedSigner, ProposalNo, SignatureRequest,
     SignerDefinition, SignerKind, SignerSubject,
@@ -12,13 +13,14 @@ use serde_json::Value;
 
 use crate::safe::{transaction_facts, wallet};
 pub use crate::sentence::Facts;
-use crate::sentence::joined;
+use crate::sentence::name_list;
 use crate::time::duration;
+use crate::words::category_name;
 
 /// The subject of a proposal about a signer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SubjectWords {
-    pub heading: String,
+    pub heading: Text,
     pub facts: Facts,
     /// The people of a new definition, for those who can show their names.
     pub people: Vec<AgentId>,
@@ -51,29 +53,21 @@ impl SubjectWords {
     ) -> Option<Self> {
         let (heading, facts) = match subject {
             SignerSubject::DefineSigner(new) => (
-                format!("the signer {signer} gets this definition"),
+                t!("signer-gets-definition", signer),
                 present.map_or_else(
                     || definition_facts(new),
                     |present| changed_facts(present, new),
                 ),
             ),
-            SignerSubject::EndSigner {} => {
-                let lost =
-                    "its key is lost for ever, and so is any money that only this signer can reach";
-                (
-                    format!("the signer {signer} ends"),
-                    vec![("warning", lost.to_owned())],
-                )
-            }
-            SignerSubject::Sign(request) => {
-                let (what, facts) = request_facts(request)?;
-                (format!("the signer {signer} signs {what}"), facts)
-            }
+            SignerSubject::EndSigner {} => (
+                t!("signer-ends", signer),
+                vec![(t!("signer-label-warning"), t!("signer-key-lost"))],
+            ),
+            SignerSubject::Sign(request) => request_facts(signer, request)?,
         };
-        let facts = facts.into_iter().map(|(name, value)| (name, plain(&value)));
         Some(Self {
             heading,
-            facts: facts.collect(),
+            facts,
             people: match subject {
                 SignerSubject::DefineSigner(new) => new.people.clone(),
                 _ => Vec::new(),
@@ -90,15 +84,18 @@ pub fn signer_in(metadata: &Value) -> Option<Name> {
 
 /// Says who decides, as in `2 of 3 people, by approval`.
 #[must_use]
-pub fn deciders(definition: &SignerDefinition) -> String {
+pub fn deciders(definition: &SignerDefinition) -> Text {
     let (need, people) = (definition.need, definition.people.len());
-    match definition.category {
-        None => format!("{need} of {people} people, by approval"),
-        Some(category) => format!(
-            "{need} of {people} people, in a {} decision",
-            category.as_str()
-        ),
+    match definition.category.map(category_name) {
+        None => t!("signer-people-by-approval", need, people),
+        Some(category) => t!("signer-people-by-decision", need, people, category),
     }
+}
+
+/// The name of the fact that lists the ids of a signer's people.
+#[must_use]
+pub fn people_label() -> Text {
+    t!("signer-label-people")
 }
 
 /// Returns the signer that a proposal is about.
@@ -110,28 +107,28 @@ pub fn signer_of(proposal: &Proposal) -> Option<Name> {
 /// Returns the facts of a new definition, each with what it was before if that differs.
 fn changed_facts(present: &SignerDefinition, new: &SignerDefinition) -> Facts {
     let (before, after) = (definition_facts(present), definition_facts(new));
-    let value_in = |facts: &Facts, name| {
+    let value_in = |facts: &Facts, name: &Text| {
         facts
             .iter()
-            .find(|(known, _)| *known == name)
+            .find(|(known, _)| known == name)
             .map(|(_, value)| value.clone())
     };
     let gone = before
         .iter()
-        .filter(|(name, _)| value_in(&after, *name).is_none());
+        .filter(|(name, _)| value_in(&after, name).is_none());
     let gone: Facts = gone
-        .map(|(name, was)| (*name, format!("none; was {was}")))
+        .map(|(name, was)| (name.clone(), t!("signer-value-removed", was)))
         .collect();
     let mut facts = Facts::new();
     for (name, value) in after.iter().cloned() {
-        match value_in(&before, name) {
+        match value_in(&before, &name) {
             Some(was) if was == value => facts.push((name, value)),
             // Pages list the new people by their names, in place of the first of these facts.
-            Some(was) if name == "people" => facts.extend([(name, value), ("people were", was)]),
-            was => facts.push((
-                name,
-                format!("{value}; was {}", was.as_deref().unwrap_or("not set")),
-            )),
+            Some(was) if name == people_label() => {
+                facts.extend([(name, value), (t!("signer-label-people-were"), was)])
+            }
+            Some(was) => facts.push((name, t!("signer-value-changed", value, was))),
+            None => facts.push((name, t!("signer-value-added", value))),
         }
     }
     [facts, gone].concat()
@@ -157,113 +154,136 @@ pub fn definition_in(document: &Document) -> Option<(NamedSigner, SignerDefiniti
 
 #[must_use]
 pub fn definition_facts(definition: &SignerDefinition) -> Facts {
-    let longest = |seconds: u32| ("valid for", format!("at most {}", duration(seconds.into())));
-    let signs = |what: &str| ("signs", what.to_owned());
+    let longest = |seconds: u32| {
+        (
+            t!("signer-label-valid-for"),
+            t!("signer-at-most", period = duration(seconds.into())),
+        )
+    };
+    let signs = |what| (t!("signer-label-signs"), what);
     let mut facts = match &definition.kind {
         SignerKind::Jwt(jwt) => {
-            let audience = jwt.audience.clone().map(|audience| ("audience", audience));
-            let facts = [signs("receipts (JWT)"), longest(jwt.longest_s)];
+            let audience = jwt
+                .audience
+                .as_ref()
+                .map(|audience| (t!("signer-label-audience"), written(audience)));
+            let facts = [signs(t!("signer-kind-receipts")), longest(jwt.longest_s)];
             facts.into_iter().chain(audience).collect()
         }
         SignerKind::Ssh(ssh) => {
-            let forwarding = ssh.forwarding.then(|| {
-                (
-                    "forwarding",
-                    "of ports, if a request asks for it".to_owned(),
-                )
-            });
+            let forwarding = ssh
+                .forwarding
+                .then(|| (t!("signer-label-forwarding"), t!("signer-forwarding-ports")));
+            let logins = Vec::from_iter(ssh.logins.iter().map(written));
             let facts = [
-                signs("SSH certificates"),
-                ("logins", joined(&ssh.logins)),
+                signs(t!("signer-kind-ssh")),
+                (t!("signer-label-logins"), name_list(&logins)),
                 longest(ssh.longest_s),
             ];
             facts.into_iter().chain(forwarding).collect()
         }
-        SignerKind::File(file) => vec![signs("files"), ("namespace", file.namespace.clone())],
+        SignerKind::File(file) => vec![
+            signs(t!("signer-kind-files")),
+            (t!("signer-label-namespace"), written(&file.namespace)),
+        ],
         SignerKind::Ballot(body) => vec![
-            signs("its people's decisions, as ballots in a parent body"),
-            ("parent cluster", body.parent.to_string()),
-            ("relay", body.relay.to_string()),
+            signs(t!("signer-kind-ballots")),
+            (t!("signer-label-parent"), written(body.parent)),
+            (t!("signer-label-relay"), written(&body.relay)),
             (
-                "votes",
-                if body.secret { "secret" } else { "open" }.to_owned(),
+                t!("signer-label-votes"),
+                match body.secret {
+                    true => t!("signer-votes-secret"),
+                    false => t!("signer-votes-open"),
+                },
             ),
         ],
         SignerKind::Safe(safe) => {
-            let wallet = safe.wallet.map_or_else(|| "none yet".to_owned(), wallet);
-            vec![signs("transactions of a Safe"), ("Safe", wallet)]
+            let wallet = safe.wallet.map_or_else(|| t!("signer-no-safe-yet"), wallet);
+            vec![signs(t!("signer-kind-safe")), ("Safe".to_text(), wallet)]
         }
     };
-    let people: Vec<_> = definition.people.iter().map(|id| id.as_str()).collect();
-    facts.extend([("needs", deciders(definition)), ("people", joined(&people))]);
+    facts.extend([
+        (t!("signer-label-needs"), deciders(definition)),
+        (people_label(), name_list(&definition.people)),
+    ]);
     facts.extend(
         definition
             .signed_requests
-            .then(|| ("requests", "must be signed by their requester".to_owned())),
+            .then(|| (t!("signer-label-requests"), t!("signer-requests-signed"))),
     );
-    let later = |group| {
-        format!("{group}; its later members count only after these people have approved them")
-    };
     facts.extend(
         definition
             .group
             .as_ref()
-            .map(|group| ("group", later(group))),
+            .map(|group| (t!("signer-label-group"), t!("signer-later-members", group))),
     );
     facts
 }
 
-fn request_facts(request: &SignatureRequest) -> Option<(&'static str, Facts)> {
+/// Returns the heading and the facts of a request.
+fn request_facts(signer: &Name, request: &SignatureRequest) -> Option<(Text, Facts)> {
     let lifetime = |seconds: u32| {
         (
-            "valid for",
-            format!("{} after the decision is final", duration(seconds.into())),
+            t!("signer-label-valid-for"),
+            t!("signer-after-final", period = duration(seconds.into())),
         )
     };
     Some(match request {
         SignatureRequest::Jwt(jwt) => (
-            "a receipt (JWT) for this action",
+            t!("signer-signs-receipt", signer),
             vec![
-                ("action", jwt.action.get().to_owned()),
+                (t!("signer-label-action"), written(jwt.action.get())),
                 lifetime(jwt.lifetime_s),
             ],
         ),
         SignatureRequest::Ssh(ssh) => (
-            "an SSH certificate",
+            t!("signer-signs-ssh", signer),
             vec![
-                ("logs in as", ssh.login.clone()),
-                ("on", "every server that trusts this signer".to_owned()),
-                ("with the key", ssh.public_key.fingerprint()),
+                (t!("signer-label-logs-in-as"), written(&ssh.login)),
+                (t!("signer-label-on-servers"), t!("signer-every-server")),
+                (
+                    t!("signer-label-with-key"),
+                    written(ssh.public_key.fingerprint()),
+                ),
                 lifetime(ssh.lifetime_s),
                 (
-                    "permits",
+                    t!("signer-label-permits"),
                     match ssh.forwarding {
-                        true => "any command, a terminal, and port forwarding to every host that the server reaches",
-                        false => "any command and a terminal, but no forwarding",
-                    }.to_owned(),
+                        true => t!("signer-permits-forwarding"),
+                        false => t!("signer-permits-no-forwarding"),
+                    },
                 ),
             ],
         ),
         SignatureRequest::File(file) => (
-            "the file with this digest",
+            t!("signer-signs-file", signer),
             vec![
-                ("SHA-256", file.sha256.to_string()),
-                ("namespace", file.namespace.clone()),
-                ("name (unsigned)", file.name.clone()),
+                ("SHA-256".to_text(), written(file.sha256)),
+                (t!("signer-label-namespace"), written(&file.namespace)),
+                (t!("signer-label-file-name"), written(&file.name)),
             ],
         ),
-        SignatureRequest::Safe(safe) => ("a transaction of its Safe", transaction_facts(safe)),
+        SignatureRequest::Safe(safe) => (
+            t!("signer-signs-transaction", signer),
+            transaction_facts(safe),
+        ),
         SignatureRequest::Ballot(BallotRequest::Registration(body)) => (
-            "its registration in the parent body",
+            t!("signer-signs-registration", signer),
             vec![
-                ("as the agent", body.agent_id.to_string()),
-                ("type", body.r#type.as_str().to_owned()),
-                ("weight", body.weight.to_string()),
+                (t!("signer-label-as-agent"), written(&body.agent_id)),
+                (t!("signer-label-type"), written(body.r#type.as_str())),
+                (t!("signer-label-weight"), written(body.weight)),
             ],
         ),
         // The proposal itself shows the parent's question.
         SignatureRequest::Ballot(BallotRequest::Vote(_)) => return None,
     })
+}
+
+/// Quotes a value of a document without its control characters.
+fn written(value: impl ToString) -> Text {
+    Text::verbatim(plain(&value.to_string()))
 }
 
 #[cfg(test)]
@@ -289,11 +309,12 @@ mod tests {
             words.heading,
             "the signer treasury signs a transaction of its Safe"
         );
-        assert!(words.facts[0].1.starts_with("10 ETH "), "{words:?}");
-        assert_eq!(
-            words.facts[3],
-            ("nonce", "5, in place of an earlier request".to_owned())
+        assert!(
+            words.facts[0].1.to_string().starts_with("10 ETH "),
+            "{words:?}"
         );
+        assert_eq!(words.facts[3].0, "nonce");
+        assert_eq!(words.facts[3].1, "5, in place of an earlier request");
         assert_eq!(words.facts[4].1, "1 of 1 owners, as the requester states");
     }
 
@@ -304,6 +325,7 @@ mod tests {
         assert!(
             !words(&json!({"file": file})).facts[2]
                 .1
+                .to_string()
                 .contains('\u{202e}')
         );
     }

@@ -3,48 +3,46 @@
 use aegis_answers::plain;
 use aegis_answers::proposals::Proposal;
 use aegis_answers::results::Counting;
+use aegis_language::{Text, t};
 use aegis_ledger::Ratio;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::sentence::sentence;
 use crate::time::{duration, left, local};
 
 /// Says what the settings `absent` and `hold_s` mean, in a sentence for each one that a vote has.
 #[must_use]
-pub fn rules(counting: Option<&Counting>) -> Vec<String> {
+pub fn rules(counting: Option<&Counting>) -> Vec<Text> {
     let hold = counting.and_then(|counting| counting.hold_s).map(|hold_s| {
         let hold = duration(hold_s);
-        format!("It is approved as soon as it has been passing for {hold} without a break.")
+        t!("standing-approved-soon-been", hold)
     });
     absent_text(counting).into_iter().chain(hold).collect()
 }
 
 /// Warns that a standing vote can end before its deadline.
 #[must_use]
-pub fn early_end(proposal: &Proposal) -> Option<String> {
+pub fn early_end(proposal: &Proposal) -> Option<Text> {
     let hold = duration(proposal.state.counting.as_ref()?.hold_s?);
-    Some(format!(
-        "Voting ends earlier if the proposal keeps passing for {hold}."
-    ))
+    Some(t!("standing-voting-ends-earlier", hold))
 }
 
 /// Says how absent electors count, if they do.
 #[must_use]
-pub fn absent_text(counting: Option<&Counting>) -> Option<String> {
-    Some(sentence(&absent_rule(counting?.absent.as_ref()?)))
+pub fn absent_text(counting: Option<&Counting>) -> Option<Text> {
+    Some(absent_rule(counting?.absent.as_ref()?).sentence())
 }
 
 /// Says how absent electors count. `share` is a decimal or a fraction.
-pub(crate) fn absent_rule(share: &str) -> String {
+pub(crate) fn absent_rule(share: &str) -> Text {
     let parsed = share.parse::<Ratio>().ok();
     let parts = (1..=100).find(|parts| parsed.is_some() && Ratio::new(1, *parts).ok() == parsed);
-    let vote = match parts {
-        Some(1) => "a vote".to_owned(),
-        Some(2) => "half a vote".to_owned(),
-        Some(parts) => format!("1/{parts} of a vote"),
-        None => format!("{} of a vote", plain(share)),
+    let share = match parts {
+        Some(1) => return t!("standing-everybody-who-does"),
+        Some(2) => return t!("standing-everybody-who-does-not"),
+        Some(parts) => format!("1/{parts}"),
+        None => plain(share),
     };
-    format!("everybody who does not vote counts as {vote} against")
+    t!("standing-everybody-who-does-not-vote", share)
 }
 
 /// How far the hold of an open standing vote has come.
@@ -53,7 +51,7 @@ pub struct HoldProgress {
     /// `None` while the vote is not passing.
     pub passing_since: Option<Timestamp>,
     /// Says when the vote is decided.
-    pub outlook: String,
+    pub outlook: Text,
 }
 
 impl HoldProgress {
@@ -71,17 +69,17 @@ impl HoldProgress {
         let hold = SignedDuration::from_secs(hold_s.try_into().ok()?);
         let ends = passing_since.unwrap_or(now).checked_add(hold).ok()?;
         let outlook = match passing_since {
-            None if ends < deadline => format!(
-                "It is approved once it has been passing for {}.",
-                duration(hold_s)
+            None if ends < deadline => t!(
+                "standing-approved-once-been-passing",
+                hold = duration(hold_s)
             ),
-            None => "It is approved if it is passing when voting ends.".to_owned(),
+            None => t!("standing-approved-if-passing"),
             Some(_) if ends.min(deadline) <= now => {
-                "It is approved in a moment unless it stops passing.".to_owned()
+                t!("standing-approved-moment-unless")
             }
-            Some(_) => format!(
-                "It is approved {} unless it stops passing.",
-                left(ends.min(deadline), now)
+            Some(_) => t!(
+                "standing-approved-unless-stops-passing",
+                when = left(ends.min(deadline), now)
             ),
         };
         Some(Self {
@@ -113,7 +111,7 @@ mod tests {
             ("0.75", "0.75 of a vote"),
         ] {
             let expected = format!("everybody who does not vote counts as {vote} against");
-            assert_eq!(absent_rule(share), expected);
+            assert_eq!(absent_rule(share).to_string(), expected);
         }
     }
 }

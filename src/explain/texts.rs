@@ -295,7 +295,7 @@ impl DecisionTexts {
         let absent = rules
             .absent
             .as_deref()
-            .map(|share| ("absent", absent_rule(share)));
+            .map(|share| ("absent", absent_rule(share).to_string()));
         let hold_s = rules
             .hold_s
             .and_then(|Number(seconds)| seconds.try_into().ok());
@@ -479,7 +479,10 @@ impl ResultTexts {
             );
             text.push_str(&excluded);
         }
-        format!("{text}; the quorum is {}", rules.quorum_required)
+        match rules.in_meeting {
+            Some(_) => format!("{text}; the meeting had its quorum"),
+            None => format!("{text}; the quorum is {}", rules.quorum_required),
+        }
     }
 
     /// The share of the votes that `for` needed.
@@ -495,7 +498,7 @@ impl ResultTexts {
         let threshold = rules.threshold.parse().ok().map(Ratio::ppb);
         threshold
             .and_then(share_name)
-            .unwrap_or_else(|| rules.threshold.clone())
+            .map_or_else(|| rules.threshold.clone(), |name| name.words.to_string())
     }
 }
 

@@ -1,9 +1,10 @@
 //! Times and durations as people read and type them.
 
-use jiff::civil::DateTime;
+use aegis_language::{Text, t};
+use jiff::civil::{Date, DateTime};
 use jiff::fmt::temporal::{Pieces, TimeZoneAnnotation, TimeZoneAnnotationKind};
 use jiff::tz::{AmbiguousOffset, TimeZone};
-use jiff::{Span, SpanRelativeTo, Timestamp};
+use jiff::{Span, SpanRelativeTo, Timestamp, Zoned};
 
 /// Formats a time in this machine's time zone, and names the zone.
 pub fn local(time: Timestamp) -> String {
@@ -20,28 +21,47 @@ fn in_zone(time: Timestamp, zone: &TimeZone) -> String {
     time.strftime(format).to_string()
 }
 
+/// Writes a day with digits, in the order of the language.
+#[must_use]
+pub fn numeric_day(date: Date) -> Text {
+    let [day, month] = ["%d", "%m"].map(|format| Text::number(date.strftime(format)));
+    t!(
+        "time-numeric-day",
+        year = i32::from(date.year()),
+        month,
+        day
+    )
+}
+
+/// Writes a time with digits, and names its zone. It needs no names of days and months.
+#[must_use]
+pub fn numeric(time: &Zoned) -> Text {
+    let clock = time.strftime("%H:%M %Z").to_string();
+    t!("time-numeric", day = numeric_day(time.date()), clock)
+}
+
 /// Formats the time that is left until a deadline, roughly.
-pub fn left(deadline: Timestamp, now: Timestamp) -> String {
+pub fn left(deadline: Timestamp, now: Timestamp) -> Text {
     let seconds = deadline.duration_since(now).as_secs();
     let minutes = seconds / 60;
     match minutes {
-        _ if seconds < 0 => "over".to_owned(),
-        ..2 => format!("in {seconds} s"),
-        2..120 => format!("in {minutes} min"),
-        120..2_880 => format!("in {} hours", minutes / 60),
-        _ => format!("in {} days", minutes / 1_440),
+        _ if seconds < 0 => t!("time-over"),
+        ..2 => t!("time-in-s", seconds),
+        2..120 => t!("time-min", minutes),
+        120..2_880 => t!("time-hour-hours", hours = minutes / 60),
+        _ => t!("time-day-days", days = minutes / 1_440),
     }
 }
 
 /// Writes a duration in the largest unit that fits it exactly.
 #[must_use]
-pub fn duration(seconds: u64) -> String {
-    let mut units = [(86_400, "day"), (3_600, "hour"), (60, "minute")].into_iter();
-    let fitting = units.find(|(length, _)| seconds.is_multiple_of(*length));
-    let (length, unit) = fitting.unwrap_or((1, "second"));
-    match seconds / length {
-        1 => format!("1 {unit}"),
-        count => format!("{count} {unit}s"),
+pub fn duration(seconds: u64) -> Text {
+    let count = |unit_s| seconds.is_multiple_of(unit_s).then_some(seconds / unit_s);
+    match [86_400, 3_600, 60].map(count) {
+        [Some(count), ..] => t!("time-days", count),
+        [_, Some(count), _] => t!("time-hours", count),
+        [.., Some(count)] => t!("time-minutes", count),
+        _ => t!("time-seconds", count = seconds),
     }
 }
 

@@ -143,6 +143,7 @@ pub use refusals::deletion::DeletionFault;
 pub use refusals::federation::FederationFault;
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
 pub use refusals::meeting::MeetingFault;
+pub use refusals::reason::Reason;
 pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};
 pub use refusals::zone::ZoneFault;
 pub use rules::ethics::{EthicalRule, Principle};

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use aegis_language::{Text, ToText, t};
 use serde::{Deserialize, Serialize};
 
 /// The longest address, and the longest part before its `@` (RFC 5321).
@@ -20,10 +21,14 @@ pub struct MailAddress {
 }
 
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
-#[error(
-    "this is not a mail address; write it like ann@example.org, in Latin letters without accents"
-)]
+#[error("{}", self.to_text())]
 pub struct InvalidMailAddress;
+
+impl ToText for InvalidMailAddress {
+    fn to_text(&self) -> Text {
+        t!("registrar-not-mail-address")
+    }
+}
 
 fn is_word(text: &str, marks: &[u8]) -> bool {
     let is_allowed = |byte: u8| byte.is_ascii_alphanumeric() || marks.contains(&byte);

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use aegis_files::secret::{self, SecretError};
 use aegis_files::state::StateError;
+use aegis_language::Language;
 use aegis_ledger::AgentId;
 
 /// Creates the folders that a file needs.
@@ -38,6 +39,11 @@ pub(crate) fn names_in<T: Ord>(
     }
     names.sort();
     Ok(names)
+}
+
+/// Files leave English out, so they stay as released versions write them.
+pub(crate) fn is_english(language: &Language) -> bool {
+    *language == Language::ENGLISH
 }
 
 pub(crate) fn name_of(member: &AgentId) -> String {

@@ -98,6 +98,8 @@ mod tests {
     use std::fs;
     use std::os::unix::fs::PermissionsExt as _;
 
+    use aegis_language::Language;
+
     use super::*;
     use crate::outbox::{MailPurpose, QueuedMail, QueuedName};
     use crate::space::MailSubscription;
@@ -142,6 +144,7 @@ mod tests {
             member: member.clone(),
             until: 9,
             purpose: MailPurpose::Confirmation { to },
+            language: Language::ENGLISH,
         };
         let name = QueuedName::First(tag);
         space.outbox().put(&name, &mail).unwrap();

@@ -4,11 +4,12 @@ use std::fmt;
 use std::path::PathBuf;
 
 use aegis_files::state::{self, StateError};
+use aegis_language::Language;
 use aegis_ledger::AgentId;
 use serde::{Deserialize, Serialize};
 
 use crate::address::MailAddress;
-use crate::files::{create_parents, member_named, name_of, names_in};
+use crate::files::{create_parents, is_english, member_named, name_of, names_in};
 use crate::links::MailboxTag;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,6 +18,9 @@ pub struct QueuedMail {
     /// The time from which the mail is of no use, in Unix seconds.
     pub until: i64,
     pub purpose: MailPurpose,
+    /// The language of an invitation or a confirmation. A warning has that of the member's subscription.
+    #[serde(default, skip_serializing_if = "is_english")]
+    pub language: Language,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,11 +4,12 @@ use std::path::PathBuf;
 
 use aegis_files::secret;
 use aegis_files::state::{self, StateError};
+use aegis_language::Language;
 use aegis_ledger::{AgentId, DEFAULT_SPACE, SpaceId};
 use serde::{Deserialize, Serialize};
 
 use crate::address::MailAddress;
-use crate::files::{create_parents, member_named, name_of, names_in};
+use crate::files::{create_parents, is_english, member_named, name_of, names_in};
 use crate::outbox::MailOutbox;
 
 const LIMIT: &str = "limit";
@@ -24,6 +25,9 @@ pub struct MailSubscription {
     pub pending: Option<MailAddress>,
     /// When the member has entered addresses lately.
     pub entered_at: Vec<i64>,
+    /// The language in which the member last entered, confirmed or read the address.
+    #[serde(default, skip_serializing_if = "is_english")]
+    pub language: Language,
 }
 
 #[derive(Clone, Debug)]
@@ -84,5 +88,30 @@ impl SpaceMail {
     pub fn erase(&self, member: &AgentId) -> Result<(), StateError> {
         self.outbox().discard(|mail| mail.member == *member)?;
         state::remove(&self.file_of(member))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::fs;
+
+    use super::*;
+    use crate::MailFolder;
+
+    #[test]
+    fn a_file_of_a_released_version_stands_for_english_and_can_get_a_language() {
+        let dir = tempfile::tempdir().unwrap();
+        let space = MailFolder::of_registrar(dir.path()).space(None);
+        let member = "ann".parse().unwrap();
+        let file = space.file_of(&member);
+        space.save(&member, &MailSubscription::default()).unwrap();
+        let released =
+            r#"{"confirmed":"ann@example.org","confirmed_at":7,"pending":null,"entered_at":[]}"#;
+        fs::write(&file, released).unwrap();
+        let mut subscription = space.subscription(&member).unwrap();
+        assert_eq!(subscription.language, Language::ENGLISH);
+        subscription.language = Language::PSEUDO;
+        space.save(&member, &subscription).unwrap();
+        assert_eq!(space.subscription(&member).unwrap(), subscription);
     }
 }

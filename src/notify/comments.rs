@@ -125,7 +125,7 @@ impl CommentNotifier {
             return Ok(None);
         };
         let subject = format!("[{}] {}", plain(&self.cluster.name), news.heading());
-        let notice = Notice::new(&subject, &news.sentence(), &news.command());
+        let notice = Notice::new(&subject, &news.sentence().to_string(), &news.command());
         let notice = notice.linked(self.cluster.page(&news.page()));
         let id = Hasher::tagged("aegis/comments/1")
             .digest(&self.cluster.id)

@@ -13,12 +13,14 @@ use aegis_answers::{Time, plain};
 use aegis_client::follow::{self, EventFollower, FollowedEvent};
 use aegis_client::{Client, ClientError, until_answered};
 use aegis_crypto::Hasher;
+use aegis_explain::repeated_round;
 use aegis_explain::standing::early_end;
-use aegis_explain::time::local;
-use aegis_explain::{repeated_round, sentence};
+use aegis_explain::time::{local, numeric};
 use aegis_files::state;
+use aegis_language::{Text, t};
 use aegis_ledger::{AgentId, ProposalType, Status};
 use aegis_probes::WatchedTask;
+use jiff::tz::TimeZone;
 use jiff::{SignedDuration, Timestamp};
 use tokio::task::JoinSet;
 
@@ -45,8 +47,9 @@ pub(crate) struct RemindedVote(pub(crate) Proposal);
 
 impl RemindedVote {
     /// Why people who have voted in a secret vote must vote again.
-    pub(crate) fn repeated(&self) -> Option<String> {
-        self.0.state.secret_round.as_ref().and_then(repeated_round)
+    pub(crate) fn repeated(&self) -> Option<Text> {
+        let round = self.0.state.secret_round.as_ref()?;
+        repeated_round(round).map(Text::sentence)
     }
 
     /// The time when voting ends; `None` if nobody can vote now. It is also `None` for approvals, whose approvers get
@@ -69,9 +72,9 @@ impl RemindedVote {
     }
 
     /// Says how long people can vote.
-    pub(crate) fn time_to_vote(&self, until: Timestamp) -> String {
-        let earlier = early_end(&self.0).map_or_else(String::new, |text| format!(" {text}"));
-        format!("You can vote until {}.{earlier}", local(until))
+    pub(crate) fn time_to_vote(&self, until: Timestamp) -> Text {
+        let end = t!("letter-you-can-vote-until", until = local_time(until));
+        Text::paragraph([Some(end), early_end(&self.0)])
     }
 
     fn notice(&self, until: Timestamp, cluster: &NotifyingCluster) -> Notice {
@@ -92,7 +95,7 @@ impl RemindedVote {
             "{author} has proposed this:\n\n{}\n",
             words.join("\n").trim()
         );
-        let repeated = self.repeated().map(|why| sentence(&why) + "\n");
+        let repeated = self.repeated().map(|why| format!("{why}\n"));
         let answer = format!(
             "{}{}\nRead it, and see how to vote: aegis proposals show {id}",
             repeated.unwrap_or_default(),
@@ -100,6 +103,11 @@ impl RemindedVote {
         );
         Notice::new(&subject, &text, &answer).linked(cluster.page_of(id.0))
     }
+}
+
+/// Writes a time in the notifier's time zone, and names the zone.
+pub(crate) fn local_time(time: Timestamp) -> Text {
+    Text::english_or(local(time), numeric(&time.to_zoned(TimeZone::system())))
 }
 
 /// Returns the id of the proposal on which voting has opened, if an event says so.

@@ -37,7 +37,7 @@ impl<'c> RegistrarChore<'c> {
         let pause = match result {
             Ok(()) => self.pause,
             Err(refusal) => {
-                note(refusal.detail());
+                note(&refusal.detail());
                 self.pause.min(RETRY_PAUSE_MAX)
             }
         };

@@ -8,6 +8,7 @@ use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use aegis_crypto::claims::{AgentType, RegistrationClaims};
 use aegis_crypto::{Digest, Jws, JwsError, Kid, NumberText, SecretKey, Typ, jws};
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{AgentId, LedgerTime, STATEMENT_BYTES_MAX};
 use serde::{Deserialize, Serialize};
 
@@ -52,21 +53,27 @@ const fn is_one(weight: &u32) -> bool {
 
 /// The reason why an invitation was not accepted.
 #[derive(Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_text())]
 pub enum NotEnrolled {
-    #[error(
-        "the invitation is incomplete or was changed, or is from another registrar: copy the whole link"
-    )]
     Invitation(#[source] JwsError),
-    #[error("the invitation is for another cluster")]
     OtherCluster,
-    #[error("the invitation has expired; ask for another one")]
     Ended,
-    #[error("the invitation is for another key")]
     OtherKey,
-    #[error("the registration is damaged, or is not signed with the new agent's key")]
     Proof(#[source] JwsError),
-    #[error("the registration does not match the invitation")]
     OtherClaims,
+}
+
+impl ToText for NotEnrolled {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::Invitation(_) => t!("registrar-invitation-incomplete-changed"),
+            Self::OtherCluster => t!("registrar-invitation-another-cluster"),
+            Self::Ended => t!("registrar-invitation-expired-ask"),
+            Self::OtherKey => t!("registrar-invitation-another-key"),
+            Self::Proof(_) => t!("registrar-registration-damaged-not"),
+            Self::OtherClaims => t!("registrar-registration-does-not"),
+        }
+    }
 }
 
 impl Invitation {

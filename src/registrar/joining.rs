@@ -7,8 +7,9 @@ use aegis_answers::invitations::{InvitationEntry, InvitationState};
 use aegis_client::ClientError;
 use aegis_crypto::Digest;
 use aegis_crypto::claims::RegistrationClaims;
+use aegis_language::t;
 use aegis_ledger::acts::UseInvitation;
-use aegis_ledger::{AgentId, InvitationFault, Principal, Role};
+use aegis_ledger::{AgentId, Principal, Role};
 use axum::Json;
 use axum::extract::State;
 use http::StatusCode;
@@ -48,11 +49,10 @@ impl LinkState {
             (Some(InvitationState::Expired), true) => Err(NotEnrolled::Ended.into()),
             // Using an invitation changes the agent's keys, which ends all earlier ones.
             (Some(InvitationState::Used), _) => Ok(Self::Unrecorded),
-            (Some(InvitationState::Open | InvitationState::Expired), false) => ended(
-                "superseded",
-                "a newer invitation has replaced this one; use the latest link",
-            ),
-            _ => ended("revoked", "the invitation was revoked; ask for another one"),
+            (Some(InvitationState::Open | InvitationState::Expired), false) => {
+                ended("superseded", t!("registrar-newer-invitation-replaced"))
+            }
+            _ => ended("revoked", t!("registrar-invitation-revoked-ask")),
         }
     }
 }
@@ -137,7 +137,7 @@ impl RegistrarServer {
     async fn check_space_exists(&self, invitation: &Invitation) -> Result<(), JoinRefusal> {
         let id = &invitation.agent_id;
         if invitation.keys.is_none() && id.space().is_some() && self.space_of(id).await?.is_none() {
-            let detail = InvitationFault::SpaceRemoved;
+            let detail = t!("registrar-space-invitation-does");
             return Err(refusal(StatusCode::CONFLICT, "refused", detail));
         }
         Ok(())

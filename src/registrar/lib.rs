@@ -14,6 +14,7 @@ mod invitations;
 mod inviter;
 mod joining;
 mod keys;
+mod languages;
 pub mod lists;
 mod login;
 mod mail;

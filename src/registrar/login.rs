@@ -13,6 +13,7 @@ use std::time::{Duration, Instant};
 
 use aegis_client::others::with_causes;
 use aegis_crypto::{Digest, SecretKey};
+use aegis_language::{Text, ToText, t};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use openidconnect::core::{CoreAuthPrompt, CoreAuthenticationFlow, CoreIdToken};
@@ -69,17 +70,32 @@ impl Person {
 
 /// The reason why a login ends without an invitation.
 #[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_text())]
 pub(crate) enum LoginError {
-    #[error("this login took too long, is already finished, or began in another browser")]
     NoSuchLogin,
-    #[error("too many people are logging in at the moment; try again in a few minutes")]
     TooMany,
-    #[error("the login provider cannot be used: {0}")]
     Provider(#[from] ProviderError),
-    #[error("the login provider says: {0}")]
     Refused(String),
     #[error(transparent)]
     NotAdmitted(#[from] NotAdmitted),
+}
+
+impl ToText for LoginError {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::NoSuchLogin => t!("registrar-login-took-too"),
+            Self::TooMany => t!("registrar-too-many-people"),
+            Self::Provider(error) => t!(
+                "registrar-login-provider-cannot-used",
+                reason = Text::untranslated(error)
+            ),
+            Self::Refused(reason) => t!(
+                "registrar-login-provider-says",
+                reason = Text::untranslated(reason)
+            ),
+            Self::NotAdmitted(error) => error.0.clone(),
+        }
+    }
 }
 
 fn refused(error: impl std::error::Error) -> LoginError {

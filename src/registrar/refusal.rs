@@ -3,26 +3,41 @@
 use aegis_answers::ProblemDocument;
 use aegis_client::ClientError;
 use aegis_client::others::with_causes;
+use aegis_explain::ProblemReason;
 use aegis_files::state::StateError;
+use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::INVITATION_RULE;
+use axum::Extension;
 use axum::response::{IntoResponse, Response};
 use http::{StatusCode, header};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::folder::queue::QueueError;
 use crate::invitation::NotEnrolled;
 use crate::inviter::InviteError;
 
 /// An error answer, in the form of the API's problem documents.
+#[derive(Clone)]
 pub(crate) struct JoinRefusal {
     status: StatusCode,
     code: &'static str,
-    detail: String,
+    detail: Text,
 }
 
 impl JoinRefusal {
-    pub(crate) fn detail(&self) -> &str {
-        &self.detail
+    pub(crate) fn detail(&self) -> String {
+        self.detail.to_string()
+    }
+
+    /// `detail` is always English. `message` has its translation, if there is one.
+    pub(crate) fn json(&self, language: Language) -> Value {
+        let mut body =
+            json!({"status": self.status.as_u16(), "code": self.code, "detail": self.detail()});
+        let message = self.detail.in_language(language);
+        if body["detail"] != message {
+            body["message"] = message.into();
+        }
+        body
     }
 
     #[cfg(test)]
@@ -36,21 +51,15 @@ impl JoinRefusal {
     }
 }
 
+/// [`answer_in_language`](crate::languages::answer_in_language) writes the body.
 impl IntoResponse for JoinRefusal {
     fn into_response(self) -> Response {
-        let body =
-            json!({"status": self.status.as_u16(), "code": self.code, "detail": self.detail});
         let form = [(header::CONTENT_TYPE, "application/problem+json")];
-        (self.status, form, body.to_string()).into_response()
+        (self.status, form, Extension(self)).into_response()
     }
 }
 
-pub(crate) fn refusal(
-    status: StatusCode,
-    code: &'static str,
-    detail: impl ToString,
-) -> JoinRefusal {
-    let detail = detail.to_string();
+pub(crate) fn refusal(status: StatusCode, code: &'static str, detail: Text) -> JoinRefusal {
     JoinRefusal {
         status,
         code,
@@ -58,12 +67,12 @@ pub(crate) fn refusal(
     }
 }
 
-pub(crate) fn not_signed(detail: &str) -> JoinRefusal {
+pub(crate) fn not_signed(detail: Text) -> JoinRefusal {
     refusal(StatusCode::FORBIDDEN, "not_signed", detail)
 }
 
 pub(crate) fn used() -> JoinRefusal {
-    let detail = "the invitation has already been used; ask for another one, or log in again";
+    let detail = t!("registrar-invitation-already-been");
     refusal(StatusCode::CONFLICT, "used", detail)
 }
 
@@ -74,7 +83,7 @@ impl From<InviteError> for JoinRefusal {
             error => refusal(
                 StatusCode::INTERNAL_SERVER_ERROR,
                 "internal",
-                with_causes(&error),
+                Text::untranslated(with_causes(&error)),
             ),
         }
     }
@@ -82,7 +91,7 @@ impl From<InviteError> for JoinRefusal {
 
 impl From<NotEnrolled> for JoinRefusal {
     fn from(error: NotEnrolled) -> Self {
-        refusal(StatusCode::FORBIDDEN, "not_invited", error)
+        refusal(StatusCode::FORBIDDEN, "not_invited", error.to_text())
     }
 }
 
@@ -99,13 +108,19 @@ impl From<ClientError> for JoinRefusal {
             ClientError::Refused(problem) if is_about_the_request(&problem) => {
                 // The rule's name means nothing to members.
                 let detail = problem.detail.strip_prefix(&format!("{INVITATION_RULE}: "));
-                refusal(
-                    StatusCode::CONFLICT,
-                    "refused",
-                    detail.unwrap_or(&problem.detail),
-                )
+                let detail = detail.unwrap_or(&problem.detail);
+                let detail =
+                    match ProblemReason::of_problem(&problem).and_then(|reason| reason.text()) {
+                        Some(translated) => Text::english_or(detail, translated),
+                        None => Text::untranslated(detail),
+                    };
+                refusal(StatusCode::CONFLICT, "refused", detail)
             }
-            error => refusal(StatusCode::BAD_GATEWAY, "cluster", error),
+            error => refusal(
+                StatusCode::BAD_GATEWAY,
+                "cluster",
+                Text::untranslated(error),
+            ),
         }
     }
 }
@@ -126,7 +141,7 @@ impl From<QueueError> for JoinRefusal {
                 (StatusCode::INTERNAL_SERVER_ERROR, "internal")
             }
         };
-        refusal(status, code, with_causes(&error))
+        refusal(status, code, error.to_text())
     }
 }
 
@@ -151,5 +166,15 @@ mod tests {
             }));
             assert_eq!(JoinRefusal::from(error).is_final(), is_final, "{code}");
         }
+    }
+
+    #[test]
+    fn a_refusal_stays_english_and_has_its_translation_beside_it() {
+        let mut translated = used().json(Language::PSEUDO);
+        let message = translated.as_object_mut().unwrap().remove("message");
+        assert!(!message.unwrap().to_string().is_ascii());
+        assert_eq!(translated, used().json(Language::ENGLISH));
+        let untranslated = not_signed(Text::untranslated("no")).json(Language::PSEUDO);
+        assert_eq!(untranslated.get("message"), None);
     }
 }

@@ -9,8 +9,10 @@ use aegis_answers::plain;
 use aegis_client::ClientError;
 use aegis_crypto::Kid;
 use aegis_crypto::claims::AgentType;
+use aegis_language::{Text, t};
 use aegis_ledger::AgentId;
 use axum::extract::{Path, Query, State};
+use axum::middleware::from_fn;
 use axum::response::{IntoResponse, Redirect, Response};
 use axum::routing::{get, post};
 use axum::{Json, Router};
@@ -24,7 +26,10 @@ use crate::joining::join;
 use crate::keys::devices::devices;
 use crate::keys::key_list;
 use crate::keys::waiting_keys::key_refused;
-use crate::login::pages::{ErrorPage, LOG_IN, escaped, page};
+use crate::languages::answer_in_language;
+use crate::login::pages::{
+    CALLBACK_PATH, ErrorPage, RegistrarPage, escaped, link, log_in, paragraph,
+};
 use crate::login::{LoginError, Logins, presentable};
 use crate::mail::mail_routes::{mail_forms, mail_routes};
 use crate::messages::{JoinWithoutInvitation, RequestStatus};
@@ -45,7 +50,7 @@ pub(crate) fn routes(registrar: Arc<RegistrarServer>) -> Router {
         .route("/", get(front))
         .route("/join", get(invited).post(join))
         .route("/login", get(login))
-        .route("/callback", get(callback))
+        .route(CALLBACK_PATH, get(callback))
         .route("/requests", post(request))
         .route("/requests/{kid}", get(requested))
         .route("/devices", post(devices))
@@ -57,6 +62,7 @@ pub(crate) fn routes(registrar: Arc<RegistrarServer>) -> Router {
         .merge(mail_routes())
         .merge(key_list::routes())
         .fallback(async || ErrorPage::not_found())
+        .layer(from_fn(answer_in_language))
         .layer(cors)
         .with_state(registrar)
 }
@@ -66,24 +72,20 @@ pub(crate) fn uploads(registrar: Arc<RegistrarServer>) -> Router {
     Router::new()
         .route("/invitations/upload", post(inviting::uploaded))
         .merge(mail_forms())
+        .layer(from_fn(answer_in_language))
         .layer(registrar.allow_cluster_page())
         .with_state(registrar)
 }
 
-async fn front(State(registrar): State<Arc<RegistrarServer>>) -> Response {
-    let login = match registrar.logins {
-        Some(_) => format!("<p>To take part, log in:</p>\n{LOG_IN}"),
-        None => String::new(),
-    };
+async fn front(State(registrar): State<Arc<RegistrarServer>>) -> RegistrarPage {
+    let login = registrar
+        .logins
+        .iter()
+        .flat_map(|_| [paragraph(t!("registrar-take-part-log")), log_in()]);
+    let invitation = t!("registrar-if-you-invitation");
     let url = escaped(&registrar.public_url);
-    page(
-        StatusCode::OK,
-        &format!(
-            "{login}\n<p>If you have an invitation, open its link. To ask an operator for one, run this on the \
-             machine where you want to keep your key:</p>\n<pre>aegis join '{url}' --key me.pem --name 'Your \
-             name'</pre>"
-        ),
-    )
+    let command = format!("aegis join '{url}' --key me.pem --name 'Your name'");
+    RegistrarPage::new(login.chain([paragraph(invitation)])).with_command(command)
 }
 
 /// Sends a browser to the cluster's page, on which it creates its key. The invitation itself follows the `#`, a part that
@@ -94,8 +96,8 @@ async fn invited(State(registrar): State<Arc<RegistrarServer>>) -> Result<Redire
 }
 
 fn logins(registrar: &RegistrarServer) -> Result<&Logins, ErrorPage> {
-    let none = "This registrar has no login. Ask an operator to invite you.";
-    let missing = || ErrorPage::new(StatusCode::NOT_FOUND, none, "");
+    let none = t!("registrar-registrar-no-login");
+    let missing = || ErrorPage::new(StatusCode::NOT_FOUND, none, None);
     registrar.logins.as_ref().ok_or_else(missing)
 }
 
@@ -156,13 +158,17 @@ async fn callback(
         None => format!("p-{tag}"),
     };
     let id: AgentId = id.parse().expect("hexadecimal digits make an id");
-    let away = |error: ClientError| ErrorPage::new(StatusCode::BAD_GATEWAY, error, LOG_IN);
+    let away = |error: ClientError| {
+        ErrorPage::new(
+            StatusCode::BAD_GATEWAY,
+            Text::untranslated(error),
+            Some(log_in()),
+        )
+    };
     let registered = registrar.registered(&id).await.map_err(away)?;
     if registered.as_ref().is_some_and(RegisteredKeys::is_gone) {
-        let gone = format!(
-            "You took part as {id} and were removed. Only an operator can invite you again."
-        );
-        return Err(ErrorPage::new(StatusCode::FORBIDDEN, gone, ""));
+        let gone = t!("registrar-you-took-part", id);
+        return Err(ErrorPage::new(StatusCode::FORBIDDEN, gone, None));
     }
     let invitation = Invitation {
         aud: registrar.cluster_id,
@@ -176,23 +182,17 @@ async fn callback(
         asked_by: None,
     };
     let greeting = match registered {
-        None => format!("You are invited, {}.", plain(&invitation.name)),
-        Some(_) => format!(
-            "You take part already, as {id}. You can add a key for another device, or to replace a lost one. \
-             Revoke a lost key on the page \"Your keys\"."
-        ),
+        None => t!("registrar-you-invited", name = plain(&invitation.name)),
+        Some(_) => t!("registrar-you-take-part", id),
     };
     let inviter = registrar.inviter();
-    let link = inviter.link(&inviter.sign_latest(invitation).await.map_err(away)?);
-    let shown = page(
-        StatusCode::OK,
-        &format!(
-            "<p>{}</p>\n<p><a href=\"{link}\">Join in this browser</a></p>\n\
-             <p>Or run this within an hour on the machine where you want to keep the key:</p>\n\
-             <pre>aegis join '{link}' --key me.pem</pre>",
-            escaped(&greeting)
-        ),
-    );
+    let address = inviter.link(&inviter.sign_latest(invitation).await.map_err(away)?);
+    let shown = RegistrarPage::new([
+        paragraph(greeting),
+        link(t!("registrar-join-browser"), &address),
+        paragraph(t!("registrar-run-within-hour")),
+    ]);
+    let shown = shown.with_command(format!("aegis join '{address}' --key me.pem"));
     Ok(([(header::SET_COOKIE, cookie(&registrar, state, 0))], shown).into_response())
 }
 
@@ -220,7 +220,7 @@ async fn requested(
         refusal(
             StatusCode::NOT_FOUND,
             "unknown_request",
-            "there is no request to join with this key",
+            t!("registrar-there-no-request"),
         )
     };
     let kid: Kid = kid.parse().map_err(|_| missing())?;

@@ -163,7 +163,11 @@ impl RegistrarServer {
         CorsLayer::new()
             .allow_origin(AllowOrigin::list(origin))
             .allow_methods([Method::GET, Method::POST])
-            .allow_headers([header::CONTENT_TYPE, header::AUTHORIZATION])
+            .allow_headers([
+                header::CONTENT_TYPE,
+                header::AUTHORIZATION,
+                header::ACCEPT_LANGUAGE,
+            ])
     }
 
     /// Issues a token for an agent, if the registrar may do so.

@@ -9,6 +9,7 @@ use std::time::Duration;
 
 use aegis_answers::agents::Agent;
 use aegis_crypto::{Digest, Jwk, Jws, Kid, Typ};
+use aegis_language::{Text, t};
 use aegis_ledger::{AgentId, STATEMENT_BYTES_MAX};
 use axum::body::{Body, Bytes, to_bytes};
 use axum::extract::{FromRequest, FromRequestParts, Request};
@@ -47,23 +48,19 @@ struct RequestClaims {
 impl RequestClaims {
     /// Checks everything about a statement that needs no data of the cluster.
     fn verify(text: &str, cluster_id: Digest, url: &str, now: i64) -> Result<Self, JoinRefusal> {
-        let damaged = |_| not_signed("the request's signature is invalid");
+        let damaged = |_| not_signed(t!("registrar-requests-signature-invalid"));
         let statement = Jws::parse(text, Typ::REQUEST, STATEMENT_BYTES_MAX).map_err(damaged)?;
         let claims: Self = statement.claims().map_err(damaged)?;
         statement.verify(claims.jwk.public_key()).map_err(damaged)?;
         if claims.exp <= now || claims.exp - now > STATEMENT_SECONDS_MAX {
-            return Err(not_signed(
-                "the request has expired; check the date and time of your device",
-            ));
+            return Err(not_signed(t!("registrar-request-expired-check")));
         }
         if claims.aud != cluster_id {
-            return Err(not_signed("the request is for another cluster"));
+            return Err(not_signed(t!("registrar-request-another-cluster")));
         }
         if claims.url != url {
             let signed = &claims.url;
-            return Err(not_signed(&format!(
-                "the request was signed for {signed}, but this is {url}"
-            )));
+            return Err(not_signed(t!("registrar-request-signed-but", signed, url)));
         }
         Ok(claims)
     }
@@ -82,11 +79,17 @@ impl SignedHead {
     pub(crate) async fn read(&self, body: Body, bytes_max: usize) -> Result<Bytes, JoinRefusal> {
         let bytes = to_bytes(body, bytes_max).await.map_err(|_| {
             let detail = format!("the body was cut short, or has more than {bytes_max} bytes");
-            refusal(StatusCode::BAD_REQUEST, "invalid_body", detail)
+            refusal(
+                StatusCode::BAD_REQUEST,
+                "invalid_body",
+                Text::untranslated(detail),
+            )
         })?;
         match Digest::of(&bytes) == self.body {
             true => Ok(bytes),
-            false => Err(not_signed("the body is not the one that was signed")),
+            false => Err(not_signed(Text::untranslated(
+                "the body is not the one that was signed",
+            ))),
         }
     }
 
@@ -95,7 +98,13 @@ impl SignedHead {
         body: Body,
     ) -> Result<T, JoinRefusal> {
         let body = serde_json::from_slice(&self.read(body, JSON_BYTES_MAX).await?);
-        body.map_err(|error| refusal(StatusCode::BAD_REQUEST, "invalid_body", error))
+        body.map_err(|error| {
+            refusal(
+                StatusCode::BAD_REQUEST,
+                "invalid_body",
+                Text::untranslated(error),
+            )
+        })
     }
 }
 
@@ -108,7 +117,8 @@ impl FromRequestParts<Arc<RegistrarServer>> for SignedHead {
     ) -> Result<Self, JoinRefusal> {
         let authorization = head.headers.get(header::AUTHORIZATION);
         let text = authorization.and_then(|value| value.to_str().ok()?.strip_prefix("Aegis "));
-        let text = text.ok_or_else(|| not_signed("the request is not signed"))?;
+        let text =
+            text.ok_or_else(|| not_signed(Text::untranslated("the request is not signed")))?;
         let target = head.uri.path_and_query().map_or("", |path| path.as_str());
         let url = format!("{}{target}", registrar.public_url);
         let now = Invitation::until(Duration::ZERO);
@@ -152,7 +162,7 @@ impl RegistrarServer {
         let registered = self.registered(id).await?;
         let holder =
             registered.filter(|agent| !agent.is_gone() && agent.has(&key.public_key().kid()));
-        let revoked = || not_signed("the key that signed this was revoked");
+        let revoked = || not_signed(t!("registrar-key-signed-revoked"));
         Ok(holder.ok_or_else(revoked)?.into_agent())
     }
 }

@@ -2,6 +2,8 @@
 
 use aegis_answers::{Page, Raw, Target};
 use aegis_crypto::Certificate;
+use aegis_explain::{ProblemReason, refusal_sentence};
+use aegis_language::Text;
 use aegis_ledger::{Act, FullResult, OPERATIONS, ProposalNo, Statement};
 use bytes::Bytes;
 use futures::future::BoxFuture;
@@ -28,9 +30,9 @@ pub enum RecountVerdict {
         result: FullResult,
     },
     /// The certificate, the ballots or the texts do not match. The value says which.
-    Wrong(String),
+    Wrong(Text),
     /// There is nothing to verify yet, or this machine cannot verify it. The value says why.
-    Impossible(String),
+    Impossible(Text),
 }
 
 /// A request that failed: the fields of the problem document.
@@ -39,9 +41,15 @@ pub struct ApiError {
     pub status: u16,
     pub code: String,
     pub detail: String,
+    pub reason: Option<ProblemReason>,
 }
 
 impl ApiError {
+    /// Says in a sentence what has failed.
+    pub(crate) fn sentence(&self) -> Text {
+        refusal_sentence(&self.detail, self.reason.as_ref())
+    }
+
     /// Whether the object does not exist, or must not be shown to the reader.
     pub(crate) fn is_hidden(&self) -> bool {
         matches!(self.status, 401 | 403 | 404)
@@ -53,6 +61,7 @@ impl ApiError {
             status: 404,
             code: "not_found".to_owned(),
             detail: "there is no such page".to_owned(),
+            reason: None,
         }
     }
 
@@ -63,6 +72,7 @@ impl ApiError {
             status: 500,
             code: "internal".to_owned(),
             detail: "this node's answer cannot be read; its log has the reason".to_owned(),
+            reason: None,
         }
     }
 }

@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use aegis_explain::{runoff_order, votes};
+use aegis_explain::{runoff_order, vote_count};
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::count::{OptionNo, Runoff};
-
-use crate::numbers::grouped;
 
 /// More options or rounds would not be readable. The table has them all.
 const OPTIONS_MAX: usize = 8;
@@ -47,8 +46,8 @@ pub(crate) struct Label {
     pub(crate) x: f64,
     pub(crate) y: f64,
     pub(crate) anchor: &'static str,
-    pub(crate) name: String,
-    pub(crate) votes: String,
+    pub(crate) name: Text,
+    pub(crate) votes: Text,
 }
 
 /// A row of the chart: an option, or the ballots that rank no remaining option.
@@ -122,12 +121,10 @@ impl FlowChart {
                         y: y - 8.0,
                         anchor: if is_first { "start" } else { "end" },
                         name: match row {
-                            Some(OptionNo(place)) => {
-                                names.get(usize::from(*place)).cloned().unwrap_or_default()
-                            }
-                            None => "No further choice".to_owned(),
+                            Some(OptionNo(place)) => names.get(usize::from(*place)).to_text(),
+                            None => t!("count-chart-exhausted"),
                         },
-                        votes: grouped(&votes(*power)),
+                        votes: vote_count(*power).figures(),
                     });
                 }
                 y += height;

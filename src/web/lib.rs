@@ -22,10 +22,13 @@ mod request;
 mod scripts;
 mod shell;
 mod spreadsheet;
+mod words;
 
+pub use aegis_explain::ProblemReason;
 pub use api::{Api, ApiError, RecountVerdict};
 pub use look::LogoFile;
 pub use page::HtmlPage;
+pub use pages::{FormRefusal, SignedForm, progress, refused, respond};
 pub use pages::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
-pub use pages::{SignedForm, progress, refused, respond};
 pub use request::BrowserRequest;
+use words::t;

@@ -1,11 +1,13 @@
 //! Times as people read them. Pages show them in UTC; a script changes them to the reader's time zone.
 
-use std::fmt;
-
 use aegis_answers::Time;
-use askama::filters::HtmlSafe;
+use aegis_language::{Text, ToText, t};
+
 use jiff::Timestamp;
+use jiff::civil::Date;
 use jiff::tz::TimeZone;
+
+use crate::words::written_as_text;
 
 /// A time, like `Friday 8 January, 17:05 UTC`. The year is left out if it is the present one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,88 +25,76 @@ impl From<Time> for Moment {
     }
 }
 
-impl fmt::Display for Moment {
-    /// Writes a `time` element.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+impl Moment {
+    /// Writes the time with its year, and with its zone also after the script has changed it.
+    pub(crate) fn in_full(self) -> Text {
+        self.words(true).within(
+            "time",
+            &[("datetime", &self.0.to_string()), ("data-full", "")],
+        )
+    }
+
+    fn words(self, has_year: bool) -> Text {
         let time = self.0.to_zoned(TimeZone::UTC);
-        let is_of_this_year = time.year() == Timestamp::now().to_zoned(TimeZone::UTC).year();
-        let shown = time.strftime(match is_of_this_year {
-            true => "%A %-d %B, %H:%M UTC",
-            false => "%A %-d %B %Y, %H:%M UTC",
+        let english = time.strftime(match has_year {
+            true => "%A %-d %B %Y, %H:%M UTC",
+            false => "%A %-d %B, %H:%M UTC",
         });
-        write!(f, "<time datetime=\"{}\">{shown}</time>", self.0)
+        Text::english_or(english, aegis_explain::time::numeric(&time))
     }
 }
 
-/// A `time` element consists only of digits, names of days and months, and its tags.
-impl HtmlSafe for Moment {}
-
-/// The time that is left for voting.
-#[derive(Clone, Debug)]
-pub(crate) enum TimeLeft {
-    /// A sentence without users' texts.
-    Words(String),
-    /// A script counts the seconds until this time.
-    LastCall(Timestamp),
-}
-
-impl TimeLeft {
-    pub(crate) fn in_meeting(last_call_ends: Option<Time>) -> Self {
-        match last_call_ends {
-            Some(ends) => Self::LastCall(ends.timestamp()),
-            None => Self::Words("Voting ends after a last call.".to_owned()),
-        }
+impl ToText for Moment {
+    fn to_text(&self) -> Text {
+        let year = |time: Timestamp| time.to_zoned(TimeZone::UTC).year();
+        let words = self.words(year(self.0) != year(Timestamp::now()));
+        words.within("time", &[("datetime", &self.0.to_string())])
     }
 }
 
-impl fmt::Display for TimeLeft {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Words(words) => f.write_str(words),
-            Self::LastCall(ends) => write!(
-                f,
-                "<b class=\"soon\" role=\"timer\" data-countdown=\"{}\">Last call: voting ends at {} UTC.</b>",
-                ends.as_millisecond(),
-                ends.strftime("%H:%M:%S")
-            ),
-        }
-    }
+written_as_text!(Moment);
+
+pub(crate) fn day(date: Date) -> Text {
+    aegis_explain::time::numeric_day(date).within("time", &[("datetime", &date.to_string())])
 }
 
-impl HtmlSafe for TimeLeft {}
+/// Says how much time is left for a vote in a meeting. A script counts the seconds of a last call.
+pub(crate) fn time_left_in_meeting(last_call_ends: Option<Time>) -> Text {
+    let Some(ends) = last_call_ends.map(Time::timestamp) else {
+        return t!("time-voting-ends-after");
+    };
+    let attributes = [
+        ("class", "soon"),
+        ("role", "timer"),
+        ("data-countdown", &ends.as_millisecond().to_string()),
+    ];
+    t!(
+        "time-last-call-voting",
+        time = ends.strftime("%H:%M:%S").to_string()
+    )
+    .within("b", &attributes)
+}
 
 /// Says how much time is left until a deadline, as a sentence.
-pub(crate) fn time_left(deadline: Timestamp, now: Timestamp) -> String {
+pub(crate) fn time_left(deadline: Timestamp, now: Timestamp) -> Text {
     let seconds = deadline.duration_since(now).as_secs();
-    if seconds <= 0 {
-        return "The time is over.".to_owned();
+    let (days, hours, minutes) = (seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60);
+    let both = |larger: Text, smaller: Text| t!("time-left", larger, smaller);
+    match (days, hours, minutes) {
+        _ if seconds <= 0 => t!("time-time-over"),
+        (0, 0, 0) => t!("time-less-than-minute-left"),
+        (0, 0, _) => t!("time-minute-minutes-left", minutes),
+        (0, _, 0) => t!("time-hour-hours-left", hours),
+        (0, ..) => both(
+            t!("time-hours", count = hours),
+            t!("time-minutes", count = minutes),
+        ),
+        (_, 0, _) => t!("time-day-days-left", days),
+        _ => both(
+            t!("time-days", count = days),
+            t!("time-hours", count = hours),
+        ),
     }
-    let parts = [
-        (seconds / 86_400, "day"),
-        (seconds / 3_600 % 24, "hour"),
-        (seconds / 60 % 60, "minute"),
-    ];
-    // The largest unit and the one below it.
-    let first = parts.iter().position(|(count, _)| *count > 0);
-    let Some(first) = first else {
-        return "Less than a minute is left.".to_owned();
-    };
-    let shown: Vec<_> = parts
-        .iter()
-        .skip(first)
-        .take(2)
-        .filter(|(count, _)| *count > 0)
-        .collect();
-    let texts = shown.iter().map(|(count, unit)| match count {
-        1 => format!("1 {unit}"),
-        count => format!("{count} {unit}s"),
-    });
-    let texts: Vec<_> = texts.collect();
-    let verb = match shown.as_slice() {
-        [(1, _)] => "is",
-        _ => "are",
-    };
-    format!("{} {verb} left.", texts.join(" and "))
 }
 
 #[cfg(test)]

@@ -5,6 +5,7 @@
 
 use std::sync::LazyLock;
 
+use aegis_language::Language;
 use askama::Template;
 use bytes::Bytes;
 
@@ -58,17 +59,18 @@ pub struct HtmlPage {
 impl HtmlPage {
     /// Renders a template, and adds the style and the script. `connects` is another origin that the script may ask.
     pub(crate) fn render(
+        language: Language,
         status: u16,
         template: &impl Template,
         script: Script,
         connects: Option<&str>,
     ) -> Self {
-        let html = html_of(template);
+        let html = html_of(language, template);
         let (style, style_hash) = match script {
             Script::Drafting => (&*DRAFT_STYLE, &*DRAFT_STYLE_HASH),
             _ => (&*STYLE, &*STYLE_HASH),
         };
-        let script = script.bundle();
+        let script = script.bundle(language);
         let look = html
             .split_once(LOOK_STYLE)
             .and_then(|(_, rest)| rest.split_once("</style>"));
@@ -98,7 +100,11 @@ impl HtmlPage {
     }
 
     /// Renders a template that has a style, but no script and no form.
-    pub(crate) fn without_script(status: u16, template: &impl Template) -> Self {
+    pub(crate) fn without_script(
+        language: Language,
+        status: u16,
+        template: &impl Template,
+    ) -> Self {
         let style = format!("<style>{}</style>", *STYLE);
         Self {
             status,
@@ -107,18 +113,24 @@ impl HtmlPage {
                  frame-ancestors 'none'",
                 *STYLE_HASH
             ),
-            ..Self::file(HTML, html_of(template).replacen(STYLE_PLACE, &style, 1))
+            ..Self::file(
+                HTML,
+                html_of(language, template).replacen(STYLE_PLACE, &style, 1),
+            )
         }
     }
 
     /// Renders a page without its style and script, for a script that only takes parts out of it.
-    pub(crate) fn bare(template: &impl Template) -> Self {
-        Self::file(HTML, html_of(template).replacen(STYLE_PLACE, "", 1))
+    pub(crate) fn bare(language: Language, template: &impl Template) -> Self {
+        Self::file(
+            HTML,
+            html_of(language, template).replacen(STYLE_PLACE, "", 1),
+        )
     }
 
     /// Renders a part of a page. A script of the page inserts it.
-    pub(crate) fn part(template: &impl Template) -> Self {
-        Self::file(HTML, html_of(template))
+    pub(crate) fn part(language: Language, template: &impl Template) -> Self {
+        Self::file(HTML, html_of(language, template))
     }
 
     pub(crate) fn csv(body: String) -> Self {
@@ -136,8 +148,8 @@ impl HtmlPage {
     }
 }
 
-fn html_of(template: &impl Template) -> String {
-    let html = template.render();
+fn html_of(language: Language, template: &impl Template) -> String {
+    let html = template.render_with_values(&language);
     visible(&html.expect("templates only write to memory, and all their values can be shown"))
 }
 

@@ -4,26 +4,21 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
 
 use aegis_answers::people::{self, Group, IDS_MAX, NamedAgent, NamedSpace};
-use aegis_explain::joined;
+use aegis_explain::name_list;
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{AgentId, Role, Standing};
-use askama::Template;
-use askama::filters::{HtmlSafe, Safe};
+
 use futures::future::BoxFuture;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
 use crate::api::{Api, ApiError, read_if_visible, visible_items};
+use crate::words::written_as_text;
 
 /// Somebody's name. It is displayed as HTML; [`Person::label`] is plain text.
 ///
 /// The name is isolated, so that one in Arabic does not reorder the sentence around it, and browsers do not translate it.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Template)]
-#[template(
-    ext = "html",
-    source = r#"<bdi translate="no">{{ name }}</bdi>
-{%- if let Some(distinction) = distinction %} <bdi class="quiet" translate="no">({{ distinction }})</bdi>{% endif %}
-{%- if is_former %} (former member){% endif %}"#
-)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Person {
     /// The name without case and accents. It is the first field, so people are sorted by it.
     order: String,
@@ -35,8 +30,22 @@ pub(crate) struct Person {
     has_page: bool,
 }
 
-/// A template escapes its own values.
-impl HtmlSafe for Person {}
+impl ToText for Person {
+    fn to_text(&self) -> Text {
+        let name = self.name.to_text().within("bdi", &[("translate", "no")]);
+        let distinction = self.distinction.as_ref().map(|distinction| {
+            Text::verbatim(format_args!("({distinction})"))
+                .within("bdi", &[("class", "quiet"), ("translate", "no")])
+        });
+        Text::paragraph([
+            Some(name),
+            distinction,
+            self.is_former.then(|| t!("member-former-member")),
+        ])
+    }
+}
+
+written_as_text!(Person);
 
 impl From<&NamedAgent> for Person {
     fn from(agent: &NamedAgent) -> Self {
@@ -75,19 +84,19 @@ impl Person {
     }
 
     /// The name as a link to the person's page.
-    pub(crate) fn link(&self) -> Safe<String> {
-        Safe(match self.has_page {
-            // The ids of agents have no characters that need escaping.
-            true => format!("<a href=\"/members/{}\">{self}</a>", self.id),
-            false => self.to_string(),
-        })
+    pub(crate) fn link(&self) -> Text {
+        match self.has_page {
+            true => self
+                .to_text()
+                .within("a", &[("href", &format!("/members/{}", self.id))]),
+            false => self.to_text(),
+        }
     }
 }
 
 /// Joins the links to people, like `Ann, Ben and Cem`.
-pub(crate) fn linked(people: &[Person]) -> Safe<String> {
-    let links: Vec<String> = people.iter().map(|person| person.link().0).collect();
-    Safe(joined(&links))
+pub(crate) fn linked(people: &[Person]) -> Text {
+    name_list(&Vec::from_iter(people.iter().map(Person::link)))
 }
 
 /// The names of the people on a page.
@@ -174,12 +183,14 @@ mod tests {
     #[test]
     fn a_name_stays_text() {
         assert_eq!(
-            person("<b>", None, "active").link().0,
+            person("<b>", None, "active")
+                .link()
+                .to_html(aegis_language::Language::ENGLISH),
             r#"<a href="/members/ann"><bdi translate="no">&#60;b&#62;</bdi></a>"#
         );
         let unknown = Names::default().of("\"><");
         assert_eq!(
-            unknown.link().0,
+            unknown.link().to_html(aegis_language::Language::ENGLISH),
             r#"<bdi translate="no">&#34;&#62;&#60;</bdi>"#
         );
     }

@@ -4,13 +4,14 @@
 //! JavaScript the list follows what is typed. Without, "Search" sends the whole form, and the page shows it again.
 
 use aegis_answers::people::{self, NamedAgent};
+use aegis_language::{Text, t};
 use askama::Template;
 use askama::filters::HtmlSafe;
 use unicode_normalization::char::is_combining_mark;
 
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::moment::Moment;
-use crate::numbers::grouped;
+
 use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::request::BrowserRequest;
@@ -27,11 +28,15 @@ const SEARCH_CHARS_MAX: usize = 100;
 pub(crate) struct PickerField {
     /// The name of the field that has the id of each chosen person.
     pub(crate) name: &'static str,
-    pub(crate) legend: &'static str,
+    pub(crate) legend: fn() -> Text,
     pub(crate) is_multiple: bool,
 }
 
 impl PickerField {
+    fn legend(self) -> Text {
+        (self.legend)()
+    }
+
     /// The ids that are chosen in a URL-encoded form.
     pub(crate) fn chosen(self, form: &str) -> Vec<String> {
         let ids = values(form, self.name).filter(|id| !id.is_empty());
@@ -151,23 +156,23 @@ impl Picker {
     ) -> Result<HtmlPage, ApiError> {
         let field = PickerField {
             name: "person",
-            legend: "Members",
+            legend: || t!("picker-members"),
             is_multiple: true,
         };
         let picker = Self::read(api, shell, field, request.query).await?;
         let excluded = request.parameter("without").unwrap_or_default();
-        Ok(HtmlPage::part(&picker.without(&excluded)))
+        Ok(HtmlPage::part(shell.language, &picker.without(&excluded)))
     }
 
-    fn status(&self) -> String {
-        let all = grouped(&self.matches.to_string());
-        match (self.matches, self.unlisted) {
-            (0, _) if self.search.is_empty() => "There is nobody to choose.".to_owned(),
-            (0, _) => "Nobody that you can choose has this name.".to_owned(),
-            (1, _) => "1 member".to_owned(),
-            (_, 0) => format!("{all} members"),
-            _ => format!("These are the first of {all} members. Search to find others."),
-        }
+    fn status(&self) -> Text {
+        let all = self.matches;
+        let status = match (self.matches, self.unlisted) {
+            (0, _) if self.search.is_empty() => t!("picker-there-nobody-choose"),
+            (0, _) => t!("picker-nobody-you-can"),
+            (count, 0) => t!("member-count", count),
+            _ => t!("picker-these-first-member", all),
+        };
+        status.figures()
     }
 }
 
@@ -185,7 +190,7 @@ mod tests {
     fn a_form_tells_who_is_chosen_and_whether_it_only_searches() {
         let field = PickerField {
             name: "who",
-            legend: "",
+            legend: Text::default,
             is_multiple: true,
         };
         let form = "title=who&who=ben&who-search=c&who=ann&who=ben&who=";

@@ -2,7 +2,8 @@
 
 use aegis_answers::people::NamedSpace;
 use aegis_answers::{governance, spaces};
-use aegis_explain::joined;
+use aegis_explain::category_name;
+use aegis_language::{Text, t};
 use aegis_ledger::{Category, Policy, PowerSource};
 
 use crate::api::{Api, ApiError, read_if_visible};
@@ -40,21 +41,23 @@ impl SpacePolicies {
     }
 
     /// The categories whose votes take their voting power from a source.
-    pub(crate) fn weighted_by(&self, source: PowerSource) -> Vec<String> {
+    pub(crate) fn weighted_by(&self, source: PowerSource) -> Vec<Text> {
         let weighted = self.0.iter().filter(|(_, policy)| policy.power == source);
         weighted
-            .map(|(category, _)| category.as_str().to_owned())
+            .map(|(category, _)| category_name(*category))
             .collect()
     }
 
     /// Says where the members' weights count, unless they count in all votes.
-    pub(crate) fn about_weights(&self) -> Option<String> {
+    pub(crate) fn about_weights(&self) -> Option<Text> {
         let weighted = self.weighted_by(PowerSource::Weight);
-        let start = match weighted.len() {
-            count if count == self.0.len() => return None,
-            0 => "Votes here do not use weights".to_owned(),
-            _ => format!("Only {} votes use weights", joined(&weighted)),
-        };
-        Some(format!("{start}, unless voters spend credits."))
+        match weighted.len() {
+            count if count == self.0.len() => None,
+            0 => Some(t!("member-votes-here-do")),
+            _ => Some(t!(
+                "member-only-votes-use",
+                categories = Text::list(weighted)
+            )),
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! A browser's request for a page.
 
+use aegis_language::Language;
+
 /// A request for a page.
 #[derive(Clone, Copy, Debug)]
 pub struct BrowserRequest<'r> {
@@ -12,6 +14,7 @@ pub struct BrowserRequest<'r> {
     pub signs: bool,
     /// The form that the reader has sent, URL-encoded. `None` for a GET request.
     pub form: Option<&'r str>,
+    pub language: Language,
 }
 
 impl BrowserRequest<'_> {

@@ -2,15 +2,18 @@
 //!
 //! Each page has one entry module in `scripts/entries`. `make bundles` lets esbuild join it with the modules that it
 //! imports from `scripts/` and `clients/js`. The results are checked in as `bundles/`, so that a build does not need Node.
+//! A page gets the messages that its script names, in its own language.
 
-use std::sync::LazyLock;
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex, PoisonError};
 
 use aegis_crypto::Digest;
+use aegis_language::Language;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 
 /// The script of a page. Its file in `scripts/entries` says what it does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Script {
     Acting,
     Discussing,
@@ -35,44 +38,46 @@ pub(crate) enum Script {
 /// A script, ready to be part of a page.
 #[derive(Debug)]
 pub(crate) struct Bundle {
-    pub(crate) text: &'static str,
+    pub(crate) text: String,
     pub(crate) hash: String,
 }
 
-macro_rules! bundle {
-    ($file:literal) => {{
-        static BUNDLE: LazyLock<Bundle> = LazyLock::new(|| {
-            let text = include_str!($file);
-            Bundle {
-                text,
-                hash: hash(text),
-            }
-        });
-        &BUNDLE
-    }};
-}
-
 impl Script {
-    pub(crate) fn bundle(self) -> &'static Bundle {
+    pub(crate) fn bundle(self, language: Language) -> Arc<Bundle> {
+        static BUNDLES: Mutex<BTreeMap<(Script, Language), Arc<Bundle>>> =
+            Mutex::new(BTreeMap::new());
+        let mut bundles = BUNDLES.lock().unwrap_or_else(PoisonError::into_inner);
+        let bundle = bundles.entry((self, language)).or_insert_with(|| {
+            let messages = language.script_messages(self.code().split(['"', '\'']));
+            let text = format!("const MESSAGES={messages};{}", self.code());
+            Arc::new(Bundle {
+                hash: hash(&text),
+                text,
+            })
+        });
+        Arc::clone(bundle)
+    }
+
+    const fn code(self) -> &'static str {
         match self {
-            Self::Acting => bundle!("bundles/acting.js"),
-            Self::Discussing => bundle!("bundles/discussing.js"),
-            Self::Drafting => bundle!("bundles/drafting.js"),
-            Self::Inviting => bundle!("bundles/inviting.js"),
-            Self::Joining => bundle!("bundles/joining.js"),
-            Self::KeyReminders => bundle!("bundles/key-reminders.js"),
-            Self::Keys => bundle!("bundles/keys.js"),
-            Self::Look => bundle!("bundles/look.js"),
-            Self::Mail => bundle!("bundles/mail.js"),
-            Self::Meeting => bundle!("bundles/meeting.js"),
-            Self::Picking => bundle!("bundles/picking.js"),
-            Self::Proposing => bundle!("bundles/proposing.js"),
-            Self::Reading => bundle!("bundles/reading.js"),
-            Self::RecoveryCode => bundle!("bundles/recovery-code.js"),
-            Self::Stepping => bundle!("bundles/stepping.js"),
-            Self::Verifying => bundle!("bundles/verifying.js"),
-            Self::Voting => bundle!("bundles/voting.js"),
-            Self::Writing => bundle!("bundles/writing.js"),
+            Self::Acting => include_str!("bundles/acting.js"),
+            Self::Discussing => include_str!("bundles/discussing.js"),
+            Self::Drafting => include_str!("bundles/drafting.js"),
+            Self::Inviting => include_str!("bundles/inviting.js"),
+            Self::Joining => include_str!("bundles/joining.js"),
+            Self::KeyReminders => include_str!("bundles/key-reminders.js"),
+            Self::Keys => include_str!("bundles/keys.js"),
+            Self::Look => include_str!("bundles/look.js"),
+            Self::Mail => include_str!("bundles/mail.js"),
+            Self::Meeting => include_str!("bundles/meeting.js"),
+            Self::Picking => include_str!("bundles/picking.js"),
+            Self::Proposing => include_str!("bundles/proposing.js"),
+            Self::Reading => include_str!("bundles/reading.js"),
+            Self::RecoveryCode => include_str!("bundles/recovery-code.js"),
+            Self::Stepping => include_str!("bundles/stepping.js"),
+            Self::Verifying => include_str!("bundles/verifying.js"),
+            Self::Voting => include_str!("bundles/voting.js"),
+            Self::Writing => include_str!("bundles/writing.js"),
         }
     }
 }

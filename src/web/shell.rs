@@ -4,6 +4,7 @@ use aegis_answers::cluster::NodeNumber;
 use aegis_answers::looks::{self, Looks};
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::people::NamedSpace;
+use aegis_language::{Language, Text, t};
 use aegis_ledger::{DEFAULT_SPACE, Level, Name, Role, SpaceId};
 
 use crate::api::{Api, ApiError, read_if_visible};
@@ -33,6 +34,9 @@ pub(crate) struct Shell {
     /// otherwise a script signs in the browser.
     pub(crate) signs: bool,
     pub(crate) place: MenuPlace,
+    pub(crate) language: Language,
+    /// The query of the page's address, which stays when the reader chooses another language.
+    pub(crate) query: String,
 }
 
 /// The pages that every page links to.
@@ -67,6 +71,8 @@ impl Shell {
             member: None,
             replacement: None,
             signs: request.signs,
+            language: request.language,
+            query: request.query.to_owned(),
             place,
         }
     }
@@ -92,13 +98,21 @@ impl Shell {
     }
 
     /// The links of the header: address, name, and whether the page is this place.
-    pub(crate) fn links(&self) -> [(String, &'static str, bool); 4] {
+    pub(crate) fn links(&self) -> [(String, Text, bool); 4] {
         let in_space = |page| link(page, &[("space", self.visited_space())]);
         [
-            ("/".to_owned(), "For you", MenuPlace::ForYou),
-            (in_space("/decisions"), "Decisions", MenuPlace::Decisions),
-            (in_space("/members"), "Members", MenuPlace::Members),
-            ("/cluster".to_owned(), "Cluster", MenuPlace::Cluster),
+            ("/".to_owned(), t!("page-you"), MenuPlace::ForYou),
+            (
+                in_space("/decisions"),
+                t!("page-decisions"),
+                MenuPlace::Decisions,
+            ),
+            (in_space("/members"), t!("page-members"), MenuPlace::Members),
+            (
+                "/cluster".to_owned(),
+                t!("page-cluster"),
+                MenuPlace::Cluster,
+            ),
         ]
         .map(|(address, name, place)| (address, name, place == self.place))
     }

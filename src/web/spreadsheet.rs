@@ -1,18 +1,23 @@
 //! Results as a table for spreadsheet programs.
 
 use aegis_explain::FigureTable;
+use aegis_language::Text;
 use aegis_spreadsheets::CsvWriter;
 
-/// Writes a table as CSV.
+/// Writes a table as CSV. It is English on every page, since programs read its headings.
 pub(crate) fn csv(table: &FigureTable) -> String {
-    let headings = table.columns.iter().map(|column| column.heading.as_str());
-    let mut csv = CsvWriter::new(std::iter::once(table.heading).chain(headings));
+    let headings = table.columns.iter().map(|column| &column.heading);
+    let mut csv = CsvWriter::new(
+        std::iter::once(&table.heading)
+            .chain(headings)
+            .map(Text::to_string),
+    );
     for (place, name) in table.rows.iter().enumerate() {
         let figures = table.columns.iter().map(|column| {
             let figure = column.cells.get(place).and_then(Option::as_ref);
-            figure.map_or("", |figure| &figure.value)
+            figure.map_or_else(String::new, |figure| figure.value.to_string())
         });
-        csv.row(std::iter::once(name.as_str()).chain(figures));
+        csv.row(std::iter::once(name.to_string()).chain(figures));
     }
     csv.for_excel()
 }
@@ -42,13 +47,13 @@ mod tests {
     #[test]
     fn names_cannot_become_formulas() {
         let table = FigureTable {
-            heading: "Option",
-            rows: vec!["=HYPERLINK(1)".to_owned(), "a,\"b\"".to_owned()],
+            heading: Text::verbatim("Option"),
+            rows: ["=HYPERLINK(1)", "a,\"b\""].map(Text::verbatim).into(),
             columns: vec![FigureColumn {
-                heading: "Votes".to_owned(),
+                heading: Text::verbatim("Votes"),
                 cells: vec![
                     Some(Figure {
-                        value: "4314".to_owned(),
+                        value: Text::number(4314),
                         gained: None,
                     }),
                     None,

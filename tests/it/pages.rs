@@ -218,6 +218,7 @@ journeys! {
     an_owner_gives_a_space_its_own_look: "look.mjs",
     members_recover_add_and_revoke_keys_and_share_a_browser: "devices.mjs",
     members_confirm_their_addresses_get_mail_and_unsubscribe: "mail.mjs",
+    members_take_part_in_german_and_arabic: "languages.mjs",
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

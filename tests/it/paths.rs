@@ -116,6 +116,7 @@ fn is_page(path: &str) -> bool {
                 status: 503,
                 code: "unreachable".to_owned(),
                 detail: "there is no cluster".to_owned(),
+                reason: None,
             };
             std::future::ready(Err(error)).boxed()
         }
@@ -127,6 +128,7 @@ fn is_page(path: &str) -> bool {
         reader: None,
         signs: false,
         form: None,
+        language: aegis_language::Language::ENGLISH,
     };
     let page = aegis_web::respond(&NoCluster, request).now_or_never();
     page.unwrap().is_some()

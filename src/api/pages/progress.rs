@@ -10,12 +10,13 @@ use std::time::Duration;
 
 use aegis_crypto::Digest;
 use aegis_http::RequestSource;
+use aegis_language::Language;
 use aegis_ledger::ProposalNo;
 use aegis_web::{ApiError, HtmlPage};
 use http::request::Parts;
 use tokio::sync::watch;
 
-use super::{OwnRoutes, Pages};
+use super::{OwnRoutes, Pages, language_of};
 use crate::page_reader::PageReader;
 
 /// A page gets an answer after this time, even without a change.
@@ -27,8 +28,8 @@ const MEETING_INTERVAL: Duration = Duration::from_millis(500);
 
 /// The last rendering, with its version. `None` until there is one.
 type Rendered = Option<Result<(String, HtmlPage), ApiError>>;
-/// The readers who share a rendering: those of the same vote with the same rights.
-type Audience = (String, String);
+/// The readers who share a rendering: those of the same vote with the same rights and language.
+type Audience = (String, String, Language);
 
 #[derive(Default)]
 pub(super) struct ProgressPages(Arc<Mutex<HashMap<Audience, watch::Sender<Rendered>>>>);
@@ -47,6 +48,7 @@ impl ProgressPages {
                 status: 404,
                 code: "not_found".to_owned(),
                 detail: "there is no such page".to_owned(),
+                reason: None,
             });
         }
         let mut renderings = self.follow(pages, head, id.to_owned());
@@ -67,6 +69,7 @@ impl ProgressPages {
                     status: 503,
                     code: "busy".to_owned(),
                     detail: "the node could not read the turnout in time".to_owned(),
+                    reason: None,
                 })
             },
             |rendered| rendered.map(|(_, page)| page),
@@ -85,7 +88,8 @@ impl ProgressPages {
             }
         });
         let rights = reader.as_ref().map(|reader| &reader.read_access);
-        let audience = (id.clone(), format!("{rights:?}"));
+        let language = language_of(head);
+        let audience = (id.clone(), format!("{rights:?}"), language);
         let mut followed = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(sender) = followed.get(&audience) {
             return sender.subscribe();
@@ -116,7 +120,7 @@ impl ProgressPages {
             loop {
                 let mut change = Box::pin(changes.notified());
                 change.as_mut().enable();
-                let rendered = aegis_web::progress(&api, &id).await;
+                let rendered = aegis_web::progress(&api, &id, language).await;
                 let has_failed = rendered.is_err();
                 sender.send_replace(Some(rendered));
                 if !has_failed {

@@ -1,6 +1,7 @@
 //! Tells callers about ballots that a rule of retention has deleted.
 
 use aegis_ledger::{Archive, ProposalNo, ReadAccess, query};
+use aegis_web::ProblemReason;
 use http::{HeaderName, HeaderValue, StatusCode};
 
 use crate::problem::Problem;
@@ -20,11 +21,10 @@ pub(super) fn require_bundle(archive: &dyn Archive, no: ProposalNo) -> Result<()
 
 fn require(archive: &dyn Archive, no: ProposalNo, code: &'static str) -> Result<(), Problem> {
     match query::deleted_ballots(archive, no)? {
-        Some(deleted) => Err(Problem::new(
-            StatusCode::GONE,
-            code,
-            deleted.fault(no).to_string(),
-        )),
+        Some(deleted) => Err(
+            Problem::new(StatusCode::GONE, code, deleted.fault(no).to_string())
+                .with_reason(ProblemReason::ballots_deleted()),
+        ),
         None => Ok(()),
     }
 }

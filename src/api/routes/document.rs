@@ -8,6 +8,7 @@ use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
 use aegis_answers::schema::{NewPolicy, ProposalId, Thumbprint};
 use aegis_http::body::BodyRule;
+use aegis_web::ProblemReason;
 use bytes::Bytes;
 use http::header::{ACCESS_CONTROL_ALLOW_ORIGIN, CONTENT_SECURITY_POLICY, LOCATION};
 use http::{HeaderValue, Method, StatusCode};
@@ -79,7 +80,7 @@ use crate::server::route::{BASES, PathBase};
     security((), ("token" = [])),
     // Schemas that no handler refers to.
     components(schemas(ProposalStepped, ErasureOrdered, ProblemDocument, NewPolicy, ProposalId, Thumbprint)),
-    modifiers(&BearerToken, &LedgerOperations, &AsServed),
+    modifiers(&BearerToken, &LedgerOperations, &AsServed, &ProblemReasons),
 )]
 struct PublicDocument;
 
@@ -268,6 +269,31 @@ impl Modify for LedgerOperations {
             document
                 .paths
                 .add_path_operation(path, vec![method], operation);
+        }
+    }
+}
+
+/// Lists all reasons in the schema of a problem.
+struct ProblemReasons;
+
+impl Modify for ProblemReasons {
+    fn modify(&self, document: &mut utoipa::openapi::OpenApi) {
+        let schemas = &mut document.components.get_or_insert_default().schemas;
+        let Some(RefOr::T(Schema::Object(problem))) = schemas.get_mut("Problem") else {
+            return;
+        };
+        let reasons = ProblemReason::ALL
+            .iter()
+            .map(|(reason, arguments)| match arguments {
+                [] => format!("`{reason}`"),
+                _ => format!("`{reason}` ({})", arguments.join(", ")),
+            });
+        if let Some(RefOr::T(Schema::Object(reason))) = problem.properties.get_mut("reason") {
+            let list = format!(
+                " The reasons and their arguments are: {}.",
+                Vec::from_iter(reasons).join(", ")
+            );
+            reason.description.get_or_insert_default().push_str(&list);
         }
     }
 }

@@ -126,7 +126,9 @@ fn agents(archive: &dyn Archive, pattern: &SearchPattern) -> Result<Vec<FoundAge
 fn search_of(parameters: &mut Query<'_>) -> Result<(Search, bool), Problem> {
     let text = parameters.take("q").unwrap_or_default();
     let pattern = SearchPattern::parse(&text);
-    let pattern = pattern.map_err(|error| Problem::invalid_query(format!("`q`: {error}")))?;
+    let pattern = pattern.map_err(|error| {
+        Problem::invalid_query(format!("`q`: {error}")).with_reason(error.reason())
+    })?;
     let expected = "a list of titles, texts, reasons and agents";
     let chosen = parameters.take_parsed("in", expected, SearchedTexts::parse)?;
     let categories = Category::ALL.map(Category::as_str).join(", ");

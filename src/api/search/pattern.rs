@@ -8,6 +8,7 @@ use std::borrow::Cow;
 use std::ops::Range;
 use std::sync::OnceLock;
 
+use aegis_web::ProblemReason;
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
@@ -27,6 +28,15 @@ pub(crate) enum SearchPatternError {
     Empty,
     #[error("search for at most {PARTS_MAX} words and {CHARS_MAX} characters")]
     TooLong,
+}
+
+impl SearchPatternError {
+    pub(crate) fn reason(&self) -> ProblemReason {
+        match self {
+            Self::Empty => ProblemReason::search_empty(),
+            Self::TooLong => ProblemReason::search_too_long(),
+        }
+    }
 }
 
 /// The words and phrases of a search. A text matches if it contains all of them.

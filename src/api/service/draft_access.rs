@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use aegis_drafts::Actor;
 use aegis_ledger::{AgentId, AgentRecord, Archive, Principal, Role, SpaceId, query};
+use aegis_web::ProblemReason;
 use http::StatusCode;
 
 use super::{CallerIdentity, Service};
@@ -76,7 +77,8 @@ impl DraftCaller {
             )),
             (false, false) => Err(Problem::forbidden(
                 "an agent with the role `reader`, or in quarantine, cannot write",
-            )),
+            )
+            .with_reason(ProblemReason::may_not_write())),
         }
     }
 }

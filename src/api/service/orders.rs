@@ -71,11 +71,10 @@ impl Service {
                 let command = Command::from(order);
                 let declared = command.must_be_signed();
                 if let Some(declared) = declared.filter(|_| has_committee) {
-                    return Err(Refused::Unsigned {
+                    return Err(Problem::refused(&Refused::Unsigned {
                         command: command.kind().to_owned(),
                         signers: declared.who(),
-                    }
-                    .into());
+                    }));
                 }
                 let principal = match (&command, declared) {
                     (Command::RemoveAgent { .. }, Some(declared)) => {

@@ -28,6 +28,7 @@ mod governance;
 mod graphql;
 mod hostile;
 mod input;
+mod languages;
 mod limits;
 mod looks;
 mod meetings;

@@ -7,6 +7,7 @@ use aegis_client::Client;
 use aegis_explain::advice::quality_sentences;
 use aegis_explain::review::outcome_remarks;
 use aegis_explain::time::local;
+use aegis_language::Text;
 use clap::Args;
 use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 
@@ -41,11 +42,11 @@ fn render(outcomes: &DecisionOutcomes, by: OutcomeGrouping) -> String {
     if !outcomes.groups.is_empty() {
         parts.push(counts_table(outcomes, by).to_string());
     }
-    parts.push(outcome_remarks(outcomes).join("\n"));
+    parts.push(Text::joined(outcome_remarks(outcomes), "\n").to_string());
     if !outcomes.overdue.is_empty() {
         parts.push(overdue_table(&outcomes.overdue).to_string());
     }
-    parts.push(quality_sentences(&outcomes.forecasts).join("\n"));
+    parts.push(Text::joined(quality_sentences(&outcomes.forecasts), "\n").to_string());
     parts.join("\n\n").trim_end().to_owned()
 }
 

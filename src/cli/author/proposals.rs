@@ -12,6 +12,7 @@ use aegis_crypto::Certificate;
 use aegis_explain::time::{left, local};
 use aegis_explain::{ElectionOutcome, SECRET_VOTE};
 use aegis_files::secret;
+use aegis_language::Text;
 use aegis_ledger::{AgentId, Statement, Status, Step};
 use clap::{Args, Subcommand};
 use jiff::Timestamp;
@@ -458,7 +459,7 @@ fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {
             &until,
             &proposal.author,
             &proposal.title,
-            &outcome.map_or_else(String::new, |outcome| outcome.sentences().join(" ")),
+            &Text::paragraph(outcome.iter().flat_map(ElectionOutcome::sentences)),
         ]);
     }
     table

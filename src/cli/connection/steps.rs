@@ -62,6 +62,6 @@ pub(crate) async fn warn_about_secret_vote(
     let delegations = proposal.state.ignored_delegations.map(ignored_delegations);
     shares
         .into_iter()
-        .chain(delegations)
+        .chain(delegations.map(|warning| warning.to_string()))
         .try_for_each(|warning| console.warn(plain(&warning)))
 }

@@ -85,7 +85,10 @@ pub(super) fn draft(draft: &Draft) -> String {
         ("editors", Some(names(&draft.editors))),
         ("supporters", draft.supporters.as_deref().map(names)),
         ("method", draft.method.clone()),
-        ("period", draft.period_s.map(duration)),
+        (
+            "period",
+            draft.period_s.map(|seconds| duration(seconds).to_string()),
+        ),
         ("submitted", submitted),
         ("changed", Some(local(draft.changed_at.timestamp()))),
         ("expires", Some(local(draft.expires_at.timestamp()))),

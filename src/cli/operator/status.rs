@@ -213,8 +213,13 @@ fn render(status: &ClusterStatus) -> String {
     let mut members = status.members.iter();
     if members.any(|member| member.votes() && member.is_silent()) {
         let health = cluster_health(status, 0);
-        write!(text, "\n\n{}\n{}", health.headline, plain(&health.detail))
-            .expect("writing to a string cannot fail");
+        write!(
+            text,
+            "\n\n{}\n{}",
+            health.headline,
+            plain(&health.detail.to_string())
+        )
+        .expect("writing to a string cannot fail");
     }
     text
 }

@@ -13,6 +13,7 @@ use aegis_crypto::{Digest, PublicKey, SeatNo, Signatures};
 use aegis_explain::approval::{listed, signer_subject};
 use aegis_explain::signing::{SubjectWords, definition_facts};
 use aegis_gate::different_nodes;
+use aegis_language::Text;
 use aegis_ledger::{AddressClaim, DECISIONS_SIGNER, Name, ProposalNo, SignerKind, signer_id};
 use clap::Args;
 use futures::StreamExt as _;
@@ -170,10 +171,10 @@ json: client.read(&signers::JWKS.of(name)).await?.raw.read()?,
     }
     let place = space.map_or_else(String::new, |space| format!(" in the space {space}"));
     let words = SubjectWords {
-        heading: format!(
+        heading: Text::untranslated(format_args!(
             "{name}{place}, created by {created_by} and defined by {}",
             present.proposal
-        ),
+        )),
         facts: definition_facts(&present.definition),
         people: present.definition.people.clone(),
     };

@@ -75,7 +75,7 @@ pub(super) async fn check_call(
 ) -> Result<(), Failure> {
     let doubts = Vec::from_iter(
         loss(call)
-            .map(str::to_owned)
+            .map(|loss| loss.to_string())
             .into_iter()
             .chain(chain.try_call(safe, call).await?),
     );

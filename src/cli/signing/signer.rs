@@ -4,6 +4,7 @@ use aegis_answers::signers::NOTICE;
 use aegis_client::Client;
 use aegis_explain::approval::{listed, signer_subject};
 use aegis_explain::signing::{SubjectWords, definition_facts};
+use aegis_language::Text;
 use aegis_ledger::Name;
 use clap::Subcommand;
 
@@ -82,33 +83,36 @@ async fn show(context: &mut Context<'_>, client: &Client, name: &Name) -> Result
         .await?
         .definition;
     let mut facts = definition_facts(&definition);
+    let mut add = |name: &str, value: String| {
+        facts.push((Text::untranslated(name), Text::untranslated(value)))
+    };
     let absent = definition
         .people
         .iter()
         .filter(|id| answer.voters.binary_search(id).is_err());
     let absent: Vec<_> = absent.collect();
     if !absent.is_empty() {
-        facts.push(("cannot vote", listed(&absent)));
+        add("cannot vote", listed(&absent));
     }
     if !answer.newcomers.is_empty() {
         let newcomers = listed(&answer.newcomers);
-        facts.push((
+        add(
             "newcomers",
             format!("{newcomers}; to add them: aegis signer sync {name} --people"),
-        ));
+        );
     }
     for seat in &answer.addresses {
         let address = seat
             .address
             .map_or("no address yet".to_owned(), |it| it.to_string());
-        facts.push(("seat", format!("{} {address}", plain(seat.seat.as_str()))));
+        add("seat", format!("{} {address}", plain(seat.seat.as_str())));
     }
     let heading = format!(
         "{name}, version {}, defined by {}",
         answer.version, answer.defined_by
     );
     let words = SubjectWords {
-        heading,
+        heading: Text::untranslated(heading),
         facts,
         people: definition.people,
     };

@@ -78,6 +78,10 @@ pub(crate) struct Failure {
 }
 
 impl Failure {
+    pub(crate) fn cause<E: std::error::Error + Send + Sync + 'static>(&self) -> Option<&E> {
+        self.error.as_ref()?.downcast_ref()
+    }
+
     pub(crate) fn new(exit: Exit, error: impl Into<anyhow::Error>) -> Self {
         Self {
             exit,

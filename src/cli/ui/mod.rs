@@ -15,12 +15,16 @@ use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use aegis_client::ClientError;
 use aegis_client::proposing::document_of;
 use aegis_client::{CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, encryption, home};
 use aegis_crypto::SecretKey;
 use aegis_files::secret;
+use aegis_language::Language;
 use aegis_ledger::{Act, AgentId, Ordered};
-use aegis_web::{ApiError, BrowserRequest, HtmlPage, LogoFile, SignedForm};
+use aegis_web::{
+    ApiError, BrowserRequest, FormRefusal, HtmlPage, LogoFile, ProblemReason, SignedForm,
+};
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};
@@ -118,6 +122,17 @@ fn refuse(why: &'static str) -> Response {
     (StatusCode::FORBIDDEN, why).into_response()
 }
 
+fn refusal_of(failure: &Failure) -> FormRefusal {
+    let reason = match failure.cause() {
+        Some(ClientError::Refused(problem)) => ProblemReason::of_problem(problem),
+        _ => None,
+    };
+    FormRefusal {
+        detail: failure.to_string(),
+        reason,
+    }
+}
+
 fn failed(error: ApiError) -> Response {
     let status = StatusCode::from_u16(error.status).unwrap_or(StatusCode::BAD_GATEWAY);
     (status, error.detail).into_response()
@@ -151,9 +166,17 @@ async fn answer(State(server): State<Arc<UiServer>>, request: Request) -> Respon
     if !cookies.split("; ").any(|cookie| cookie == expected) {
         return refuse("this browser has not opened the link of `aegis ui`; run the command again");
     }
+    let language = Language::of_request(
+        head.headers
+            .iter()
+            .map(|(name, value)| (name.as_str(), value.as_bytes())),
+    );
     if head.method != Method::POST {
         let query = head.uri.query().unwrap_or_default();
-        return server.read(path, query).await;
+        return match Language::redirect(path, query) {
+            Some(headers) => (StatusCode::SEE_OTHER, headers).into_response(),
+            None => server.read(language, path, query).await,
+        };
     }
     // Browsers name the page that sends a form, and no script can change this header.
     if header("sec-fetch-site") != Some("same-origin") {
@@ -167,21 +190,21 @@ async fn answer(State(server): State<Arc<UiServer>>, request: Request) -> Respon
         return match server.send(asked).await {
             Ok(next) => Redirect::to(&next).into_response(),
             Err(failure) => {
-                let form = SignedForm::with_refusal(&form, &failure.to_string());
-                server.show(path, "", Some(&form)).await
+                let form = SignedForm::with_refusal(&form, &refusal_of(&failure));
+                server.show(language, path, "", Some(&form)).await
             }
         };
     }
     let done = match path {
         "/vote" => server.vote(&form).await,
         "/act" => server.act(&form).await,
-        _ => return server.show(path, "", Some(&form)).await,
+        _ => return server.show(language, path, "", Some(&form)).await,
     };
     match done {
         Ok(next) => Redirect::to(&next).into_response(),
         Err(failure) => {
-            let request = server.request("", "", Some(&form));
-            respond(aegis_web::refused(&server.nodes, request, &failure.to_string()).await)
+            let request = server.request(language, "", "", Some(&form));
+            respond(aegis_web::refused(&server.nodes, request, &refusal_of(&failure)).await)
         }
     }
 }
@@ -210,6 +233,7 @@ impl UiServer {
 
     fn request<'r>(
         &'r self,
+        language: Language,
         path: &'r str,
         query: &'r str,
         form: Option<&'r str>,
@@ -220,30 +244,37 @@ impl UiServer {
             reader: Some(self.agent.as_str()),
             signs: true,
             form,
+            language,
         }
     }
 
-    async fn show(&self, path: &str, query: &str, form: Option<&str>) -> Response {
-        let page = aegis_web::respond(&self.nodes, self.request(path, query, form)).await;
+    async fn show(
+        &self,
+        language: Language,
+        path: &str,
+        query: &str,
+        form: Option<&str>,
+    ) -> Response {
+        let page = aegis_web::respond(&self.nodes, self.request(language, path, query, form)).await;
         page.map_or_else(
             || (StatusCode::NOT_FOUND, "there is no such page").into_response(),
             respond,
         )
     }
 
-    async fn read(&self, path: &str, query: &str) -> Response {
+    async fn read(&self, language: Language, path: &str, query: &str) -> Response {
         if let Some(logo) = LogoFile::at(&self.nodes, path.trim_start_matches('/')).await {
             return logo.map_or_else(failed, |logo| (logo.headers(), logo.bytes).into_response());
         }
         let Some((id, "progress")) = path.trim_start_matches('/').split_once('/') else {
-            return self.show(path, query, None).await;
+            return self.show(language, path, query, None).await;
         };
         let seen = query.strip_prefix("seen=").unwrap_or_default();
         let deadline = tokio::time::Instant::now() + PROGRESS_WAIT;
         let mut interval = tokio::time::interval(PROGRESS_INTERVAL);
         loop {
             interval.tick().await;
-            match aegis_web::progress(&self.nodes, id).await {
+            match aegis_web::progress(&self.nodes, id, language).await {
                 Ok((version, _)) if version == seen && tokio::time::Instant::now() < deadline => {}
                 Ok((_, page)) => return respond(page),
                 Err(error) => return failed(error),

@@ -8,9 +8,10 @@ use std::sync::Arc;
 use aegis_answers::{Raw, Target, results};
 use aegis_client::encryption::CommitteeSource;
 use aegis_client::{Client, ClientError, trusted};
+use aegis_language::Text;
 use aegis_ledger::{Founding, Genesis, ProposalNo};
 use aegis_verify::{BundleFile, Check, Checks, Pin, VerifyError};
-use aegis_web::{Api, ApiError, RecountVerdict};
+use aegis_web::{Api, ApiError, ProblemReason, RecountVerdict};
 use bytes::Bytes;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -83,11 +84,13 @@ impl Api for VerifiedNodes {
                     status: problem.status,
                     code: problem.code.clone(),
                     detail: problem.detail.clone(),
+                    reason: ProblemReason::of_problem(&problem),
                 }),
                 Err(error) => Err(ApiError {
                     status: 503,
                     code: "unreachable".to_owned(),
                     detail: error.to_string(),
+                    reason: None,
                 }),
             }
         }
@@ -98,11 +101,14 @@ impl Api for VerifiedNodes {
         async move {
             let bundle = match self.client.fetch(&results::BUNDLE.of(proposal)).await {
                 Ok(answer) => answer.body,
-                Err(error) => return Some(RecountVerdict::Impossible(error.to_string())),
+                Err(error) => return Some(RecountVerdict::Impossible(Text::untranslated(error))),
             };
             let trusted = Arc::clone(&self.trusted);
             let counted = tokio::task::spawn_blocking(move || recount(bundle, &trusted)).await;
-            Some(counted.unwrap_or_else(|error| RecountVerdict::Impossible(error.to_string())))
+            Some(
+                counted
+                    .unwrap_or_else(|error| RecountVerdict::Impossible(Text::untranslated(error))),
+            )
         }
         .boxed()
     }
@@ -122,14 +128,16 @@ fn recount(bundle: Bytes, trusted: &TrustedDocuments) -> RecountVerdict {
             result: proven.result().clone(),
         },
         Err(error @ VerifyError::UnknownEpoch { .. }) => {
-            RecountVerdict::Impossible(error.to_string())
+            RecountVerdict::Impossible(Text::untranslated(error))
         }
         Err(error) => {
             let failed = report.iter().rev().find_map(|check| match check {
                 Check::Fails(what) => Some(what.clone()),
                 _ => None,
             });
-            RecountVerdict::Wrong(failed.unwrap_or_else(|| error.to_string()))
+            RecountVerdict::Wrong(Text::untranslated(
+                failed.unwrap_or_else(|| error.to_string()),
+            ))
         }
     }
 }

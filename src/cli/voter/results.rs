@@ -17,6 +17,7 @@ use aegis_explain::time::{left, local};
 use aegis_explain::{
     ElectionOutcome, OptionCount, OptionLabels, SECRET_VOTE, closed_round, sentence,
 };
+use aegis_language::Text;
 use aegis_ledger::Status;
 use clap::Args;
 use jiff::Timestamp;
@@ -47,7 +48,7 @@ struct ResultSheetData {
     text: Proposal,
     electors: Electors,
     /// The voters whose ballots are left out, each with the reason.
-    left_out: Vec<(String, &'static str)>,
+    left_out: Vec<(String, Text)>,
     /// The ballots that bodies of a federation have cast, each with the body's name.
     bodies: Vec<(String, VoteEntry)>,
 }
@@ -104,10 +105,12 @@ impl ResultSheetData {
             plain(&count.status.to_string()),
             plain(&text.title)
         );
-        let counted = withheld(results).unwrap_or_else(|| match &self.options {
-            Some(full) => between_options(full, results, text),
-            None => sides(count).to_string(),
-        });
+        let counted = withheld(results)
+            .map(|why| why.to_string())
+            .unwrap_or_else(|| match &self.options {
+                Some(full) => between_options(full, results, text),
+                None => sides(count).to_string(),
+            });
         let details = [
             self.winner(),
             Some(quorum(results)),
@@ -116,14 +119,14 @@ impl ResultSheetData {
                 text.state.outcome.as_ref().and_then(Extensible::known),
             ),
             self.told_left_out(),
-            given_keys(results),
+            given_keys(results).map(|text| text.to_string()),
             Some(self.rules()),
-            standing::absent_text(results.counting.as_ref()),
+            standing::absent_text(results.counting.as_ref()).map(|text| text.to_string()),
             HoldProgress::of(text, now).map(|hold| hold.in_local_time()),
             results
                 .secret
                 .then(|| format!("The vote is {SECRET_VOTE}.")),
-            later_round(text).map(|why| sentence(&why)),
+            later_round(text).map(|why| why.sentence().to_string()),
             self.waits(now),
         ];
         let details: Vec<String> = details.into_iter().flatten().collect();
@@ -137,7 +140,7 @@ impl ResultSheetData {
         let id = self.results.winner.as_ref()?;
         let name = OptionLabels::of(&self.text).name(id.as_str());
         let tie = ElectionOutcome::of(&self.text).and_then(|outcome| outcome.remark());
-        let tie = tie.map_or_else(String::new, |tie| format!("\n{}", plain(&tie)));
+        let tie = tie.map_or_else(String::new, |tie| format!("\n{}", plain(&tie.to_string())));
         Some(format!("Winner: {}{tie}", plain(&name)))
     }
 
@@ -164,7 +167,7 @@ impl ResultSheetData {
     fn waits(&self, now: Timestamp) -> Option<String> {
         let text = &self.text;
         if let Some(closed) = text.state.secret_round.as_ref().and_then(closed_round) {
-            return Some(sentence(&plain(&closed)));
+            return Some(sentence(&plain(&closed.to_string())));
         }
         let act = match text.status.known() {
             Some(Status::Voting) => {

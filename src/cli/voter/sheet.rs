@@ -3,6 +3,7 @@
 use std::fmt::{self, Write as _};
 
 use aegis_explain::{Figure, FigureTable, OptionCount, OptionNames};
+use aegis_language::Text;
 
 use crate::terminal::table::{TextTable, width};
 
@@ -14,10 +15,10 @@ pub(crate) fn render<'n>(count: &OptionCount, names: impl Into<OptionNames<'n>>)
     let mut text = Grid(&sheet.table).to_string();
     let stages = (1_u32..).zip(&sheet.stages);
     let stages = stages.map(|(number, stage)| format!("Stage {number}: {stage}"));
-    for note in stages.chain(sheet.notes) {
+    for note in stages.chain(sheet.notes.iter().map(Text::to_string)) {
         writeln!(text, "{note}").expect("writing to a string cannot fail");
     }
-    format!("{text}\n{}", sheet.conclusion.join("\n"))
+    format!("{text}\n{}", Text::joined(&sheet.conclusion, "\n"))
 }
 
 /// Prints a table of figures. Columns that do not fit continue in another table below. Empty rows are left out.
@@ -29,9 +30,14 @@ impl fmt::Display for Grid<'_> {
         let widest = |texts: &[String]| texts.iter().map(|text| width(text)).max().unwrap_or(0);
         let columns = table.columns.iter();
         let columns: Vec<_> = columns
-            .map(|column| (column.heading.to_uppercase(), aligned(&column.cells)))
+            .map(|column| {
+                (
+                    column.heading.to_string().to_uppercase(),
+                    aligned(&column.cells),
+                )
+            })
             .collect();
-        let margin = widest(&table.rows);
+        let margin = widest(&Vec::from_iter(table.rows.iter().map(Text::to_string)));
         let mut columns = columns.as_slice();
         while !columns.is_empty() {
             let mut taken = margin;
@@ -41,7 +47,7 @@ impl fmt::Display for Grid<'_> {
             });
             let (block, rest) = columns.split_at(fitting.count().max(1));
             let headings = block.iter().map(|(heading, _)| format!(">{heading}"));
-            let headings: Vec<_> = std::iter::once(table.heading.to_uppercase())
+            let headings: Vec<_> = std::iter::once(table.heading.to_string().to_uppercase())
                 .chain(headings)
                 .collect();
             let mut shown = TextTable::new(&headings);
@@ -65,13 +71,16 @@ impl fmt::Display for Grid<'_> {
 /// Renders the cells of a column. What a figure has gained stands before it, like `+2  6`.
 fn aligned(cells: &[Option<Figure>]) -> Vec<String> {
     let figures = cells.iter().flatten();
-    let widest = figures.map(|figure| figure.value.len()).max().unwrap_or(0);
+    let widest = figures
+        .map(|figure| figure.value.to_string().len())
+        .max()
+        .unwrap_or(0);
     let cell = |figure: &Option<Figure>| match figure {
         None => String::new(),
         Some(Figure {
             value,
             gained: None,
-        }) => value.clone(),
+        }) => value.to_string(),
         Some(Figure {
             value,
             gained: Some(gained),

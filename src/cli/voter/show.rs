@@ -16,6 +16,7 @@ use aegis_explain::{
     DocumentEffect, ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, ignored_delegations,
     missing_shares, share_text, tie_rule,
 };
+use aegis_language::Text;
 use aegis_ledger::{AgentId, Method, ProposalNo, ProposalType, Status};
 use jiff::Timestamp;
 use serde::de::IgnoredAny;
@@ -128,7 +129,7 @@ fn render(
         put("effect", &effect.text());
     } else {
         let rows = [
-            ("effect", effect.remark()),
+            ("effect", effect.remark().map(|remark| remark.to_string())),
             ("action", text.action.clone()),
             ("target", text.target.clone()),
             ("content", content(&text.content, &labels)),
@@ -170,11 +171,11 @@ fn render(
     );
     put("kind", &rules);
     let round = text.state.secret_round.as_ref();
-    let closed = round.and_then(closed_round);
+    let closed = round.and_then(closed_round).map(|why| why.to_string());
     let status = closed.clone().unwrap_or_else(|| text.status.to_string());
     put("status", &format!("{status}, round {}", text.state.round));
     if let Some(why) = later_round(text) {
-        put("repeated", &why);
+        put("repeated", &why.to_string());
     }
     if let Some(warning) = round.and_then(missing_shares) {
         put("warning", &warning);
@@ -204,7 +205,7 @@ fn render(
         );
     }
     if let Some(series) = series_text(text) {
-        put("series", &series);
+        put("series", &series.to_string());
     }
     if text.state.secret {
         put("ballots", SECRET_VOTE);
@@ -219,7 +220,7 @@ fn render(
         );
     }
     if text.state.hidden {
-        put("answers", hidden(&text.status));
+        put("answers", &hidden(&text.status).to_string());
     }
     let has_ended = text.state.outcome.is_some() || closed.is_some();
     let deadline = text.state.voting_deadline.map(Time::timestamp);
@@ -313,12 +314,16 @@ fn settings(text: &Proposal) -> Vec<(&'static str, String)> {
             "choose",
             text.state.choose().map(|limit| format!("at most {limit}")),
         ),
-        ("threshold", threshold.map(share_text)),
+        (
+            "threshold",
+            threshold.map(|share| share_text(share).to_string()),
+        ),
         (
             "rules",
-            Some(standing::rules(counting).join("\n")).filter(|rules| !rules.is_empty()),
+            Some(Text::joined(standing::rules(counting), "\n").to_string())
+                .filter(|rules| !rules.is_empty()),
         ),
-        ("ties", ties.as_deref().map(plain)),
+        ("ties", ties.map(|rule| plain(&rule.to_string()))),
     ];
     rows.into_iter()
         .filter_map(|(name, value)| Some((name, value?)))

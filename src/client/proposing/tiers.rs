@@ -55,7 +55,7 @@ impl TieredDocument {
         };
         Ok(Self {
             text: completed,
-            note: tier_text(&tier, policy.as_ref()),
+            note: tier_text(&tier, policy.as_ref()).to_string(),
         })
     }
 }

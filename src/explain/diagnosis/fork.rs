@@ -7,6 +7,7 @@ use std::cmp::Reverse;
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::{Alarm, ClusterStatus};
 use aegis_crypto::SeatCount;
+use aegis_language::t;
 
 use super::members::replacement;
 use super::{Diagnosis, Finding};
@@ -122,11 +123,13 @@ pub fn diagnose_fork(nodes: &[OwnStatus<'_>], unused_id: Option<u64>) -> Option<
         problem(&kept, nodes),
         remedy(&kept, &other, unused_id),
     );
+    let detail = t!("cluster-fork-detail");
     Some(Diagnosis {
         health: ClusterHealth {
             is_good: false,
-            headline: "The cluster's history has forked.".to_owned(),
-            detail: "A node has lied, or was set back to an older copy of its data.".to_owned(),
+            headline: t!("cluster-forked"),
+            detail_without_options: detail.clone(),
+            detail,
         },
         findings: [finding].into_iter().chain(alarms).collect(),
     })

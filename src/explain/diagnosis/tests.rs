@@ -137,7 +137,9 @@ fn a_node_that_refuses_a_snapshot_counts_as_lost_and_its_lag_is_not_reported_aga
             );
             let headline = found.health.headline;
             assert!(
-                headline.ends_with("stops if another voting node fails."),
+                headline
+                    .to_string()
+                    .ends_with("stops if another voting node fails."),
                 "{headline}"
             );
         }
@@ -279,7 +281,11 @@ fn the_headline_does_not_count_on_a_node_that_cannot_serve() {
             assert!(nodes.any(|node| node == Some("node-3")), "{found:?}");
             found.health.headline
         };
-        assert!(headline(MemberState::Following).ends_with("stops if another voting node fails."));
+        assert!(
+            headline(MemberState::Following)
+                .to_string()
+                .ends_with("stops if another voting node fails.")
+        );
         assert_eq!(
             headline(MemberState::Silent),
             "Too few voting nodes can serve requests."
@@ -295,7 +301,9 @@ fn a_distrusted_voter_counts_as_lost_and_is_trusted_first() {
     };
     let headline = diagnosis(None, |_, nodes| distrust(nodes)).health.headline;
     assert!(
-        headline.ends_with("stops if another voting node fails."),
+        headline
+            .to_string()
+            .ends_with("stops if another voting node fails."),
         "{headline}"
     );
 

@@ -1,9 +1,10 @@
 //! Explains the count of a budget.
 
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::count::{Completion, GreedyRule, OptionNo, Weight};
 use serde::Deserialize;
 
-use super::{CountSheet, Figure, FigureColumn, FigureTable, OptionNames, VOTE_PPB, votes};
+use super::{CountSheet, Figure, FigureColumn, FigureTable, OptionNames, VOTE_PPB, vote_count};
 
 /// The count of a budget vote.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
@@ -55,19 +56,17 @@ impl Funding {
 
     /// Says how much of the budget is not spent, and what was done to spend more.
     #[must_use]
-    pub fn left(&self) -> String {
-        let left = format!("{} of the budget is left.", votes(self.left_ppb));
-        match &self.completion {
-            None => left,
-            Some(RaisedShares { added_ppb: 0, .. }) => {
-                format!("{left} Larger shares would fund nothing more that fits into it.")
-            }
-            Some(raise) => format!(
-                "{left} To spend more of it, the shares were raised by {} for each ballot, as if the budget were {}.",
-                votes(raise.added_ppb),
-                votes(raise.budget_ppb)
+    pub fn left(&self) -> Text {
+        let left = t!("count-budget-left", amount = vote_count(self.left_ppb));
+        let raised = self.completion.map(|raise| match raise.added_ppb {
+            0 => t!("count-larger-shares-would"),
+            added => t!(
+                "count-spend-more-shares",
+                added = vote_count(added),
+                budget = vote_count(raise.budget_ppb)
             ),
-        }
+        });
+        Text::paragraph([Some(left), raised])
     }
 }
 
@@ -83,17 +82,21 @@ impl Funding {
         let is_funded = |option: &OptionNo| self.supporters(*option).is_some();
         let others = (0..).map(OptionNo).take(names.names.len());
         let others: Vec<_> = others.filter(|option| !is_funded(option)).collect();
-        let others = (!others.is_empty())
-            .then(|| format!("Not funded: {}. {}", names.list(&others), self.rule()));
+        let others = (!others.is_empty()).then(|| {
+            Text::paragraph([
+                t!("count-not-funded", names = names.list(&others)),
+                self.rule(),
+            ])
+        });
         let tied = self
             .greedy
             .as_ref()
             .filter(|greedy| !greedy.tied.is_empty());
         let tie = tied.map(|greedy| {
-            format!(
-                "{} have equal scores, so {} has decided between them.",
-                names.list(&greedy.tied),
-                names.tie_order()
+            t!(
+                "count-equal-scores-decided",
+                tied = names.list(&greedy.tied),
+                order = names.tie_order()
             )
         });
         CountSheet {
@@ -102,26 +105,26 @@ impl Funding {
         }
     }
 
-    fn rule(&self) -> String {
+    fn rule(&self) -> Text {
         let Some(GreedyFunding { rule, .. }) = &self.greedy else {
-            return "The option that costs its supporters least is funded first (of equals, the first by id), as long as \
-                    the supporters can pay from their shares."
-                .to_owned();
+            return t!("count-option-costs-supporters");
         };
-        let end = match rule.skips {
-            true => "and one that does not fit is skipped",
-            false => "until one does not fit",
+        let order = match rule.skips {
+            true => t!("count-option-highest-score"),
+            false => t!("count-option-highest-score-funded"),
         };
-        let least = match rule.score_min {
-            0 => String::new(),
-            least => format!(" An option needs a score of {}.", votes(least)),
-        };
-        format!("The option with the highest score is funded first, {end}.{least}")
+        let least = (rule.score_min > 0).then(|| {
+            t!(
+                "count-option-needs-score",
+                least = vote_count(rule.score_min)
+            )
+        });
+        Text::paragraph([Some(order), least])
     }
 
     fn table(&self, names: OptionNames<'_>) -> FigureTable {
-        let column = |heading: &str, cell: &dyn Fn(&FundedOption) -> String| FigureColumn {
-            heading: heading.to_owned(),
+        let column = |heading, cell: &dyn Fn(&FundedOption) -> Text| FigureColumn {
+            heading,
             cells: self
                 .funded
                 .iter()
@@ -129,16 +132,18 @@ impl Funding {
                 .collect(),
         };
         let mut columns = vec![
-            column("Paid", &|funded| votes(funded.paid_ppb)),
-            column("Supporters", &|funded| funded.supporters.heads.to_string()),
+            column(t!("count-paid"), &|funded| vote_count(funded.paid_ppb)),
+            column(t!("count-supporters"), &|funded| {
+                funded.supporters.heads.to_text()
+            }),
         ];
         columns.extend(self.greedy.as_ref().map(|greedy| {
-            column("Score", &|funded| {
-                votes(greedy.scores[usize::from(funded.option.0)])
+            column(t!("count-score"), &|funded| {
+                vote_count(greedy.scores[usize::from(funded.option.0)])
             })
         }));
         FigureTable {
-            heading: "Funded",
+            heading: t!("count-funded"),
             rows: self
                 .funded
                 .iter()

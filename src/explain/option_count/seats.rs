@@ -1,11 +1,12 @@
 //! Explains the count of a vote with several seats, or with a tie that decides nothing.
 
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::Winners;
 use aegis_ledger::count::{OptionNo, Runoff, SchulzeOrder, SeatTotals, Stv};
 
 use super::{
-    CountSheet, Figure, FigureColumn, FigureTable, OptionNames, by_votes, full_order, pairs_table,
-    runoff_table, stv, ties, totals_table, votes,
+    CountSheet, Figure, FigureColumn, FigureTable, OptionNames, by_votes, full_order,
+    only_in_english, pairs_table, runoff_table, stv, ties, totals_table, vote_count,
 };
 use crate::election::ElectionOutcome;
 
@@ -30,20 +31,15 @@ pub enum Vacancy {
 }
 
 impl Vacancy {
-    fn cause(&self, has_winners: bool, names: OptionNames<'_>) -> String {
+    fn cause(&self, has_winners: bool, names: OptionNames<'_>) -> Text {
         match (self, has_winners) {
-            (Self::NoneOfThese(option), false) => format!("{} has won", names.of(*option)),
-            (Self::NoneOfThese(option), true) => format!("{} comes next", names.of(*option)),
-            (Self::NoMajority { valid, .. }, _) => {
-                let who = if has_winners {
-                    "no other option"
-                } else {
-                    "no option"
-                };
-                format!(
-                    "{who} has more than half of the {} valid votes",
-                    votes(*valid)
-                )
+            (Self::NoneOfThese(option), false) => t!("count-won", option = names.of(*option)),
+            (Self::NoneOfThese(option), true) => t!("count-comes-next", option = names.of(*option)),
+            (Self::NoMajority { valid, .. }, true) => {
+                t!("count-no-other-option", valid = vote_count(*valid))
+            }
+            (Self::NoMajority { valid, .. }, false) => {
+                t!("count-no-option-more", valid = vote_count(*valid))
             }
         }
     }
@@ -77,31 +73,31 @@ impl ElectionCount {
             ElectionFigures::Stv(_) | ElectionFigures::Runoff(_)
         );
         if has_steps && outcome.as_ref().is_some_and(ElectionOutcome::is_undecided) {
-            let note =
-                "This count shows one way to break the tie. Another way gives another result.";
-            sheet.notes.push(note.to_owned());
+            let note = t!("count-count-shows-one");
+            sheet.notes.push(note);
         }
         sheet.conclusion = match (outcome, self.cause(names)) {
             (Some(outcome), Some(cause)) => outcome.with_vacancy(cause).sentences(),
             (Some(outcome), None) => outcome.sentences(),
-            (None, Some(cause)) => vec![format!("Nobody is elected, since {cause}.")],
-            (None, None) => vec!["Nobody is elected.".to_owned()],
+            (None, Some(cause)) => vec![t!("count-nobody-elected", cause)],
+            (None, None) => vec![t!("count-nobody-is-elected")],
         };
         if let Some(Vacancy::NoMajority { run_off, .. }) = &self.vacancy
             && run_off.len() > 1
         {
-            sheet
-                .conclusion
-                .push(format!("Hold a run-off between {}.", names.list(run_off)));
+            sheet.conclusion.push(t!(
+                "count-hold-run-off-between",
+                run_off = names.list(run_off)
+            ));
         }
         sheet
     }
 
-    /// The elected options, and the rest of a sentence about them.
-    pub(super) fn leaders(&self, names: OptionNames<'_>) -> (String, String) {
+    /// The elected options, and a sentence about them.
+    pub(super) fn leaders(&self, names: OptionNames<'_>) -> (Text, Text) {
         let Winners { elected, tied } = &self.winners;
         let (who, verb) = match elected.len() {
-            0 => ("Nobody".to_owned(), "is"),
+            0 => ("Nobody".to_text(), "is"),
             1 => (names.list(elected), "is"),
             _ => (names.list(elected), "are"),
         };
@@ -110,36 +106,38 @@ impl ElectionCount {
             false => format!("; {} are tied", names.list(tied)),
         };
         let cause = self.cause(names).map(|cause| format!("; {cause}"));
-        (
+        only_in_english(
             who,
-            format!("{verb} elected{tie}{}", cause.unwrap_or_default()),
+            format_args!("{verb} elected{tie}{}", cause.unwrap_or_default()),
         )
     }
 
-    fn cause(&self, names: OptionNames<'_>) -> Option<String> {
+    fn cause(&self, names: OptionNames<'_>) -> Option<Text> {
         let has_winners = !self.winners.elected.is_empty();
         Some(self.vacancy.as_ref()?.cause(has_winners, names))
     }
 
     fn outcome(&self, names: OptionNames<'_>) -> Option<ElectionOutcome> {
-        ElectionOutcome::new(self.seats, &self.winners, |option| names.of(*option))
+        ElectionOutcome::new(self.seats, &self.winners, |option| {
+            names.of(*option).to_string()
+        })
     }
 
     fn totals_table(&self, totals: &SeatTotals, names: OptionNames<'_>) -> FigureTable {
         let Winners { elected, tied } = &self.winners;
         let result = |option: OptionNo| {
             let words = match (elected.contains(&option), tied.contains(&option)) {
-                (true, false) => "Elected",
-                (true, true) => "Tied, elected",
-                (false, true) => "Tied",
+                (true, false) => t!("count-elected"),
+                (true, true) => t!("count-tied-elected"),
+                (false, true) => t!("count-tied"),
                 (false, false) => return None,
             };
-            Figure::plain(words.to_owned())
+            Figure::plain(words)
         };
         let mut table = totals_table(&totals.options, names);
         let options = by_votes(&totals.options).into_iter();
         table.columns.push(FigureColumn {
-            heading: "Result".to_owned(),
+            heading: t!("count-result"),
             cells: options.map(|(option, _)| result(option)).collect(),
         });
         table

@@ -2,22 +2,25 @@
 
 use std::cmp::Reverse;
 
+use aegis_language::{Text, t};
 use aegis_ledger::Winners;
 use aegis_ledger::count::{OptionNo, Stage, StageTie, StageTransfer, Stv, TransferKind};
 
-use super::{CountSheet, EXHAUSTED, Figure, FigureColumn, FigureTable, OptionNames, votes};
+use super::{
+    CountSheet, Figure, FigureColumn, FigureTable, OptionNames, exhausted_row, in_turn, vote_count,
+};
 
 pub(super) fn sheet(stv: &Stv, winners: &Winners, names: OptionNames<'_>) -> CountSheet {
     let stages = stv.stages.iter().map(|stage| {
         let mut sentences = match &stage.transfer {
             Some(transfer) => transferred(transfer, names),
-            None => vec![format!(
-                "The first choices are counted. The quota for a seat is {}.",
-                counted(stv.quota)
+            None => vec![t!(
+                "count-first-choices-counted",
+                quota = vote_count(stv.quota)
             )],
         };
         sentences.extend(elections(stage, stv.quota, winners, names));
-        sentences.join(" ")
+        Text::paragraph(sentences)
     });
     CountSheet {
         stages: stages.collect(),
@@ -42,8 +45,8 @@ fn table(stv: &Stv, names: OptionNames<'_>) -> FigureTable {
     let order = order(stv);
     let has_losses = stv.stages.iter().any(|stage| stage.lost > 0);
     let figure = |value: u128, gained: Option<u128>| Figure {
-        value: votes(value),
-        gained: gained.filter(|gained| *gained > 0).map(votes),
+        value: vote_count(value),
+        gained: gained.filter(|gained| *gained > 0).map(vote_count),
     };
     let columns = (1_u32..).zip(&stv.stages).map(|(number, stage)| {
         let transfer = stage.transfer.as_ref();
@@ -54,51 +57,56 @@ fn table(stv: &Stv, names: OptionNames<'_>) -> FigureTable {
         let exhausted = figure(stage.exhausted, transfer.map(|it| it.exhausted.power));
         let lost = has_losses.then(|| Some(figure(stage.lost, None)));
         FigureColumn {
-            heading: format!("Stage {number}"),
+            heading: t!("count-stage", number),
             cells: options.chain([Some(exhausted)]).chain(lost).collect(),
         }
     });
     let rows = order.iter().map(|option| names.of(*option));
-    let lost = has_losses.then(|| "(lost by rounding)".to_owned());
+    let lost = has_losses.then(|| t!("count-lost-rounding"));
     FigureTable {
-        heading: "Option",
-        rows: rows.chain([EXHAUSTED.to_owned()]).chain(lost).collect(),
+        heading: t!("count-heading-option"),
+        rows: rows.chain([exhausted_row()]).chain(lost).collect(),
         columns: columns.collect(),
     }
 }
 
 /// Says whose votes move, why, and where they go.
-fn transferred(transfer: &StageTransfer, names: OptionNames<'_>) -> Vec<String> {
-    let (name, moved) = (names.of(transfer.option), counted(transfer.votes));
-    let tie = transfer.tie.as_ref();
-    let (tie, cause) = match transfer.kind {
-        TransferKind::Surplus => (
-            tie.map(|tie| broken(tie, "have the same surplus", "which moves first", names)),
-            format!(
-                "{name} has {moved} more than the quota, so each of these ballots passes on a part of its value."
-            ),
-        ),
-        TransferKind::Exclusion => (
-            tie.map(|tie| broken(tie, "are tied for the fewest votes", "between them", names)),
-            format!(
-                "{name} has the fewest votes, {}, and is eliminated.",
-                votes(transfer.votes)
-            ),
-        ),
+fn transferred(transfer: &StageTransfer, names: OptionNames<'_>) -> Vec<Text> {
+    let (name, votes) = (names.of(transfer.option), vote_count(transfer.votes));
+    let tie = transfer.tie.as_ref().map(|tie| {
+        let (tied, rule) = (names.list(&tie.options), deciding(tie, names));
+        match transfer.kind {
+            TransferKind::Surplus => t!("count-same-surplus-decides", tied, rule),
+            TransferKind::Exclusion => t!("count-tied-fewest-votes", tied, rule),
+        }
+    });
+    let cause = match transfer.kind {
+        TransferKind::Surplus => t!("count-vote-votes-more", name, votes),
+        TransferKind::Exclusion => t!("count-fewest-votes-eliminated", name, votes),
     };
     let mut receivers: Vec<_> = transfer.to.iter().collect();
     receivers.sort_by_key(|(option, weight)| (Reverse(weight.power), **option));
     let gains = receivers.iter().map(|(option, weight)| {
-        let (name, gain) = (names.of(**option), votes(weight.power));
-        format!("{name} gets {gain} from {}", ballots(weight.heads))
+        let (name, gain) = (names.of(**option), vote_count(weight.power));
+        t!(
+            "count-gets-from-ballot-ballots",
+            ballots = weight.heads,
+            name,
+            gain
+        )
     });
     let gains: Vec<_> = gains.collect();
-    let gains = (!gains.is_empty()).then(|| format!("{}.", gains.join("; ")));
+    let gains =
+        (!gains.is_empty()).then(|| t!("language-sentence", words = Text::joined(gains, "; ")));
     let exhausted = (transfer.exhausted.heads > 0).then(|| {
-        let (heads, worth) = (transfer.exhausted.heads, counted(transfer.exhausted.power));
-        format!(
-            "No further choice is left on {}, worth {worth}.",
-            ballots(heads)
+        let worth = t!(
+            "count-vote-votes",
+            votes = vote_count(transfer.exhausted.power)
+        );
+        t!(
+            "count-no-further-choice",
+            ballots = transfer.exhausted.heads,
+            worth
         )
     });
     [tie, Some(cause), gains, exhausted]
@@ -107,16 +115,16 @@ fn transferred(transfer: &StageTransfer, names: OptionNames<'_>) -> Vec<String> 
         .collect()
 }
 
-fn broken(tie: &StageTie, state: &str, question: &str, names: OptionNames<'_>) -> String {
-    let stages = tie.stages.iter().map(|stage| format!("stage {stage}"));
-    let by_id = tie.by_id.then(|| names.tie_order().to_owned());
-    let deciding: Vec<_> = stages.chain(by_id).collect();
-    let (tied, deciding) = (names.list(&tie.options), deciding.join(" and then "));
-    format!("{tied} {state}; {deciding} decides {question}.")
+fn deciding(tie: &StageTie, names: OptionNames<'_>) -> Text {
+    let stages = tie
+        .stages
+        .iter()
+        .map(|stage| t!("count-stage-stage", stage));
+    in_turn(stages.chain(tie.by_id.then(|| names.tie_order())).collect())
 }
 
 /// Says who is elected in a stage, and why.
-fn elections(stage: &Stage, quota: u128, winners: &Winners, names: OptionNames<'_>) -> Vec<String> {
+fn elections(stage: &Stage, quota: u128, winners: &Winners, names: OptionNames<'_>) -> Vec<Text> {
     // The count goes on after a tie, also if the tie decides nothing.
     let group_of = |option: &OptionNo| {
         let has_quota = stage.votes.get(option).is_some_and(|votes| *votes >= quota);
@@ -125,32 +133,13 @@ fn elections(stage: &Stage, quota: u128, winners: &Winners, names: OptionNames<'
     let groups = stage.elected.chunk_by(|a, b| group_of(a) == group_of(b));
     let sentences = groups.filter_map(|group| {
         let (has_quota, is_elected) = group_of(group.first()?);
-        let (reach, be) = match group.len() {
-            1 => ("reaches", "is"),
-            _ => ("reach", "are"),
-        };
-        let be = if is_elected { be } else { "would be" };
-        let names = names.list(group);
-        Some(match has_quota {
-            true => format!("{names} {reach} the quota and {be} elected."),
-            false => format!(
-                "{names} {be} elected without the quota, since no more options are left than seats."
-            ),
+        let (names, count) = (names.list(group), group.len());
+        Some(match (has_quota, is_elected) {
+            (true, true) => t!("count-reaches-quota-reach", names, count),
+            (true, false) => t!("count-reaches-reach-quota", names, count),
+            (false, true) => t!("count-elected-without-quota", names, count),
+            (false, false) => t!("count-would-elected-without", names),
         })
     });
     sentences.collect()
-}
-
-fn counted(ppb: u128) -> String {
-    match votes(ppb) {
-        one if one == "1" => "1 vote".to_owned(),
-        many => format!("{many} votes"),
-    }
-}
-
-fn ballots(count: u64) -> String {
-    match count {
-        1 => "1 ballot".to_owned(),
-        _ => format!("{count} ballots"),
-    }
 }

@@ -205,7 +205,7 @@ impl CopyReader {
     }
 
     fn file(&self, closing: StoredClosing, file: ClosingFile) -> ReplyResult {
-        let why = why_no_text(&closing.content);
+        let why = &why_no_text(&closing.content).to_string();
         let Some(certificate) = closing.certificate else {
             return Err(refusal(StatusCode::GONE, "superseded", why));
         };

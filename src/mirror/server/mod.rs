@@ -12,6 +12,7 @@ mod turns;
 use std::net::{IpAddr, Ipv4Addr};
 use std::sync::Arc;
 
+use aegis_language::Language;
 use axum::Router;
 use axum::extract::{Request, State};
 use axum::response::{IntoResponse as _, Response};
@@ -93,13 +94,26 @@ async fn answer(State(server): State<Arc<MirrorServer>>, request: Request) -> Re
 impl MirrorServer {
     async fn read(&self, request: &Parts) -> Result<Response, Box<Response>> {
         let _turn = self.requests.take(caller(request))?;
-        let route = MirrorRoute::parse(request.uri.path(), request.uri.query().unwrap_or_default());
+        let (path, query) = (
+            request.uri.path(),
+            request.uri.query().unwrap_or_default().to_owned(),
+        );
+        if let Some(headers) = Language::redirect(path, &query) {
+            return Ok((StatusCode::SEE_OTHER, headers).into_response());
+        }
+        let route = MirrorRoute::parse(path, &query);
+        let language = Language::of_request(
+            request
+                .headers
+                .iter()
+                .map(|(name, value)| (name.as_str(), value.as_bytes())),
+        );
         let permit = Arc::clone(&self.readers).acquire_owned().await;
         let reader = CopyReader::new(self.mirror.clone());
         let read = tokio::task::spawn_blocking(move || {
             let _permit = permit;
             match route {
-                MirrorRoute::Page(page) => reader.page(page),
+                MirrorRoute::Page(page) => reader.page(page, language, query),
                 MirrorRoute::Data(data) => reader.data(data),
             }
         });

@@ -1,5 +1,6 @@
 //! The pages for browsers.
 
+use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::ProposalNo;
 use aegis_web::{ApiError, HtmlPage, MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing};
 use futures::executor::block_on;
@@ -16,7 +17,7 @@ use crate::tiles::origin_hash;
 const SHOWN: usize = 30;
 
 impl CopyReader {
-    pub(super) fn page(&self, route: PageRoute) -> ReplyResult {
+    pub(super) fn page(&self, route: PageRoute, language: Language, query: String) -> ReplyResult {
         let status = self.mirror.status();
         let critical = status.alarms.iter().filter(|alarm| alarm.is_critical());
         let shell = MirrorShell {
@@ -24,6 +25,8 @@ impl CopyReader {
             synced_at: status.synced_at,
             confirmed_at: status.confirmed_at,
             warnings: critical.map(notice).collect(),
+            language,
+            query,
         };
         match route {
             PageRoute::Decisions(cursor) => {
@@ -72,10 +75,10 @@ fn rendered(caching: Caching, page: Result<HtmlPage, ApiError>) -> ReplyResult {
 }
 
 fn unknown(shell: &MirrorShell) -> MirrorReply {
-    let detail = "A mirror has only public decisions that are certified. Open votes and members are on the cluster.";
+    let detail = t!("mirror-mirror-only-public");
     MirrorReply::page(
         Caching::Never,
-        shell.problem(404, "There is nothing here", detail),
+        shell.problem(404, t!("mirror-there-nothing-here"), detail),
     )
 }
 
@@ -92,7 +95,7 @@ fn mirrored(closing: StoredClosing) -> Option<MirroredClosing> {
 
 fn notice(alarm: &MirrorAlarm) -> MirrorNotice {
     MirrorNotice {
-        text: alarm.text.clone(),
+        text: Text::untranslated(&alarm.text),
         proof: alarm.proof.clone(),
     }
 }
@@ -100,21 +103,33 @@ fn notice(alarm: &MirrorAlarm) -> MirrorNotice {
 fn facts(status: &MirrorStatus) -> MirrorFacts {
     let log = origin_hash(&status.cluster_id, status.incarnation);
     let facts = [
-        ("Closings", Some(status.closings.to_string())),
-        ("Last sync failed", status.sync_error.clone()),
-        ("Cluster", status.cluster_url.clone()),
-        ("Cluster id", Some(status.cluster_id.to_string())),
-        ("Incarnation", Some(status.incarnation.to_string())),
-        ("Audit entries", Some(status.entries.to_string())),
-        ("Cosigned checkpoint", Some(format!("/{log}/checkpoint"))),
-        ("Key of the cosigner", Some(status.cosigner.clone())),
+        (
+            t!("mirror-closings"),
+            Some(Text::untranslated(status.closings)),
+        ),
+        (
+            t!("mirror-last-sync-failed"),
+            status.sync_error.as_ref().map(Text::untranslated),
+        ),
+        (
+            t!("mirror-cluster"),
+            status.cluster_url.as_ref().map(Text::verbatim),
+        ),
+        (t!("mirror-cluster-id"), Some(status.cluster_id.to_text())),
+        (t!("mirror-incarnation"), Some(status.incarnation.to_text())),
+        (t!("mirror-audit-entries"), Some(status.entries.to_text())),
+        (
+            t!("mirror-cosigned-checkpoint"),
+            Some(Text::verbatim(format_args!("/{log}/checkpoint"))),
+        ),
+        (t!("mirror-key-cosigner"), Some(status.cosigner.to_text())),
     ];
     let lost = status.lost.closings.iter().map(|lost| MirrorNotice {
-        text: format!(
-            "{} closed at {} as {}.",
-            lost.proposal_id,
-            lost.closed_at.timestamp().strftime("%F %R UTC"),
-            lost.outcome.to_string().replace('_', " ")
+        text: t!(
+            "mirror-closed",
+            id = lost.proposal_id,
+            time = lost.closed_at.timestamp().strftime("%F %R UTC").to_string(),
+            outcome = Text::untranslated(lost.outcome.to_string().replace('_', " "))
         ),
         proof: Some(lost.certificate.clone()),
     });
@@ -133,10 +148,10 @@ fn facts(status: &MirrorStatus) -> MirrorFacts {
     }
 }
 
-fn state_of(neighbour: &MirrorNeighbour) -> String {
+fn state_of(neighbour: &MirrorNeighbour) -> Text {
     match (neighbour.is_answering, neighbour.entries) {
-        (true, Some(entries)) => format!("It answers, and has {entries} audit entries."),
-        (true, None) => "It answers, and has no checkpoint.".to_owned(),
-        (false, _) => "It does not answer.".to_owned(),
+        (true, Some(entries)) => t!("mirror-answers-audit-entry", entries),
+        (true, None) => t!("mirror-answers-no-checkpoint"),
+        (false, _) => t!("mirror-does-not-answer"),
     }
 }

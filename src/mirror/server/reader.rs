@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use aegis_language::{Text, t};
 use aegis_ledger::ProposalNo;
 use jiff::Timestamp;
 
@@ -85,23 +86,23 @@ pub(super) fn below(cursor: Option<u64>) -> u64 {
 }
 
 /// Says why a closing has no text here.
-pub(super) const fn why_no_text(content: &ClosingContent) -> &'static str {
+pub(super) fn why_no_text(content: &ClosingContent) -> Text {
     match content {
         ClosingContent::Waiting | ClosingContent::Recounted(_) => {
-            "This mirror has not counted the ballots yet."
+            t!("mirror-mirror-not-counted")
         }
         ClosingContent::Missing(MissingBundle::TooLarge { .. } | MissingBundle::DiskFull) => {
-            "This mirror has no room for the ballots."
+            t!("mirror-mirror-no-room-ballots")
         }
         ClosingContent::Missing(MissingBundle::Withheld) => {
-            "The text is due to be erased, or this mirror's source has removed it."
+            t!("mirror-text-due-erased")
         }
         ClosingContent::Missing(MissingBundle::Invalid { .. }) => {
-            "This mirror's recount does not confirm the certified result."
+            t!("mirror-mirrors-recount-does")
         }
-        ClosingContent::Superseded => "A later result of the same round has replaced this one.",
-        ClosingContent::Withdrawn => "The cluster no longer shows this decision to everybody.",
-        ClosingContent::Erased => "The text was erased.",
-        ClosingContent::Forgotten => "The operator of this mirror has removed the text.",
+        ClosingContent::Superseded => t!("mirror-later-result-same"),
+        ClosingContent::Withdrawn => t!("mirror-cluster-no-longer"),
+        ClosingContent::Erased => t!("mirror-text-erased"),
+        ClosingContent::Forgotten => t!("mirror-operator-mirror-removed-text"),
     }
 }

@@ -114,6 +114,12 @@ impl MirrorReply {
         let mut headers = HeaderMap::new();
         headers.insert(header::CACHE_CONTROL, self.caching.header());
         headers.insert(header::ETAG, value(&tag));
+        if self.policy.is_some() {
+            headers.insert(
+                header::VARY,
+                HeaderValue::from_static("cookie, accept-language"),
+            );
+        }
         // A proxy that compresses answers makes their tags weak.
         let known = request.get_all(header::IF_NONE_MATCH).iter();
         let mut known = known.flat_map(|line| line.to_str().unwrap_or_default().split(','));

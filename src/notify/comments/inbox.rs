@@ -8,6 +8,7 @@ use std::path::PathBuf;
 use aegis_answers::comments::RecentComment;
 use aegis_answers::plain;
 use aegis_files::state;
+use aegis_language::{Text, t};
 use aegis_ledger::AgentId;
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
@@ -61,31 +62,28 @@ impl CommentNews {
         format!("{} {}", self.name(), self.written_at)
     }
 
-    fn place(&self) -> String {
-        match self.is_draft {
-            true => format!("the draft {}", self.subject),
-            false => self.subject.clone(),
+    pub(crate) fn heading(&self) -> Text {
+        let id = &self.subject;
+        match (self.comments, self.suggestions, self.is_draft) {
+            (_, 0, true) => t!("letter-draft-comments-subject", id),
+            (_, 0, false) => t!("letter-comments-subject", id),
+            (0, _, true) => t!("letter-draft-suggestions-subject", id),
+            (0, _, false) => t!("letter-suggestions-subject", id),
+            (_, _, true) => t!("letter-draft-both-subject", id),
+            (_, _, false) => t!("letter-both-subject", id),
         }
     }
 
-    pub(crate) fn heading(&self) -> String {
-        let what = match (self.comments, self.suggestions) {
-            (_, 0) => "comments",
-            (0, _) => "suggestions",
-            _ => "comments and suggestions",
-        };
-        format!("New {what} on {}", self.place())
-    }
-
-    pub(crate) fn sentence(&self) -> String {
-        let counts = [(self.comments, "comment"), (self.suggestions, "suggestion")];
-        let counts = counts.into_iter().filter_map(|(count, what)| match count {
-            0 => None,
-            1 => Some(format!("1 {what}")),
-            _ => Some(format!("{count} {what}s")),
-        });
-        let counts = counts.collect::<Vec<_>>().join(" and ");
-        format!("Others have added {counts} to {}.", self.place())
+    pub(crate) fn sentence(&self) -> Text {
+        let (id, comments, suggestions) = (&self.subject, self.comments, self.suggestions);
+        match (comments, suggestions, self.is_draft) {
+            (_, 0, true) => t!("letter-draft-comments-added", comments, id),
+            (_, 0, false) => t!("letter-comments-added", comments, id),
+            (0, _, true) => t!("letter-draft-suggestions-added", suggestions, id),
+            (0, _, false) => t!("letter-suggestions-added", suggestions, id),
+            (_, _, true) => t!("letter-draft-both-added", comments, suggestions, id),
+            (_, _, false) => t!("letter-both-added", comments, suggestions, id),
+        }
     }
 
     /// The path of the page that shows the comments.

@@ -2,9 +2,10 @@
 
 use aegis_answers::comments::RecentComment;
 use aegis_ledger::AgentId;
-use aegis_mailing::{MailAddress, MailFolder};
+use aegis_mailing::MailFolder;
 use jiff::Timestamp;
 
+use super::letters::LetterRecipient;
 use super::post::{Allowance, Post, PostResult};
 use crate::comments::CommentNews;
 use crate::error::NotifyError;
@@ -13,15 +14,14 @@ use crate::error::NotifyError;
 fn address(
     folder: &MailFolder,
     member: &AgentId,
-) -> Result<Option<(MailAddress, i64)>, NotifyError> {
+) -> Result<Option<(LetterRecipient, i64)>, NotifyError> {
     let space = folder.space_of(member);
     if space.limit()? == 0 {
         return Ok(None);
     }
     let subscription = space.subscription(member)?;
-    Ok(subscription
-        .confirmed
-        .map(|to| (to, subscription.confirmed_at)))
+    let since = subscription.confirmed_at;
+    Ok(LetterRecipient::subscribed(member, subscription).map(|to| (to, since)))
 }
 
 /// Whether a member had an address when a comment was written.

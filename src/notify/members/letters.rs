@@ -1,4 +1,4 @@
-//! The words of the mails to members.
+//! The words of the mails to members, each in the language of its recipient.
 //!
 //! A mail to an address that is not confirmed contains nothing that an owner or a member has chosen, not even a name.
 //! Mails about votes contain the title, but no description, ballot or count.
@@ -7,9 +7,12 @@ use aegis_answers::meetings::MeetingAnswer;
 use aegis_answers::plain;
 use aegis_crypto::{Digest, Hasher};
 use aegis_explain::meeting::meeting_rules;
-use aegis_explain::{ElectionOutcome, outcome_text, sentence, time};
+use aegis_explain::{ElectionOutcome, outcome_text};
+use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::{AgentId, Method, Outcome};
-use aegis_mailing::{MailAddress, MailLinks, MailPurpose, MailWarning, QueuedMail};
+use aegis_mailing::{
+    MailAddress, MailLinks, MailPurpose, MailSubscription, MailWarning, QueuedMail,
+};
 use lettre::Message;
 use lettre::address::Envelope;
 use lettre::message::SinglePart;
@@ -19,15 +22,33 @@ use crate::cluster::NotifyingCluster;
 use crate::comments::CommentNews;
 use crate::mail::{Mailer, header};
 use crate::outbound::DeliveryError;
-use crate::voters::RemindedVote;
+use crate::voters::{RemindedVote, local_time};
 
 /// The most characters of a title.
 const TITLE_CHARS_MAX: usize = 150;
+
+pub(super) struct LetterRecipient {
+    pub(super) member: AgentId,
+    pub(super) address: MailAddress,
+    pub(super) language: Language,
+}
+
+impl LetterRecipient {
+    /// Returns `None` unless the member has confirmed an address.
+    pub(super) fn subscribed(member: &AgentId, subscription: MailSubscription) -> Option<Self> {
+        Some(Self {
+            member: member.clone(),
+            address: subscription.confirmed?,
+            language: subscription.language,
+        })
+    }
+}
 
 /// A mail to one member.
 pub(super) struct MemberLetter {
     pub(super) member: AgentId,
     to: MailAddress,
+    language: Language,
     subject: String,
     text: String,
     unsubscribe: String,
@@ -42,120 +63,119 @@ pub(super) struct LetterWriter {
 }
 
 impl LetterWriter {
-    pub(super) fn queued(&self, mail: &QueuedMail, to: &MailAddress) -> MemberLetter {
-        let site = plain(&self.cluster.name);
-        let confirm = self.links.confirm(&mail.member, to);
-        let only_mail = "If you did not expect this mail, ignore it. You will get no other.";
-        let keys = self.cluster.page("keys").unwrap_or_default();
-        let (subject, text) = match &mail.purpose {
-            MailPurpose::Invitation { link, .. } => (
-                "You are invited to vote",
-                format!(
-                    "A group that votes on {site} has invited you.\n\n\
-                     1. To join, open this link in the browser in which you want to vote. It works once, so do not \
-                     pass it on:\n\n{link}\n\n\
-                     2. If you want mail when a vote opens, open this link afterwards in the same browser:\n\n{confirm}\n\n\
-                     {only_mail}"
-                ),
-            ),
-            MailPurpose::Confirmation { .. } => (
-                "Confirm your mail address",
-                format!(
-                    "Somebody wants to get mail about votes on {site} at this address. If that was you, open this \
-                     link and choose Confirm:\n\n{confirm}\n\n{only_mail}"
-                ),
-            ),
-            MailPurpose::Warning(MailWarning::KeyRequested) => (
-                "Somebody has asked for a new key in your name",
-                format!(
-                    "An owner of your group has asked for a replacement key for you. Whoever gets this key can vote \
-                     in your name. It can work after two days, or earlier if an operator approves it.\n\n\
-                     If you have lost your device and asked for help, you do not need to do anything. If not, \
-                     refuse the key now under Your keys, in the browser in which you vote:\n\n{keys}"
-                ),
-            ),
-            MailPurpose::Warning(MailWarning::KeyAdded) => (
-                "A new key can vote in your name",
-                format!(
-                    "A new device or recovery code can now vote in your name.\n\n\
-                     If it is yours, you do not need to do anything. If not, tell whoever runs {site}, check your \
-                     open votes, and revoke the key under Your keys:\n\n{keys}"
-                ),
-            ),
-            MailPurpose::Warning(MailWarning::ErasureOrdered) => (
-                "Your texts and your address will be erased",
-                format!(
-                    "You, an owner of your group or whoever runs {site} has ordered that the texts that you wrote \
-                     are erased. This usually happens after seven days, and also deletes your mail address.\n\n\
-                     You will then get no mail about votes, and no warning if somebody asks for a key in your name. \
-                     If you still want them, enter your address again afterwards:\n\n{}",
-                    self.cluster.page("mail").unwrap_or_default()
-                ),
-            ),
-        };
+    /// `sender` is the name of the group or the site, with which the subject begins.
+    fn letter(
+        &self,
+        to: &LetterRecipient,
+        sender: &str,
+        subject: &Text,
+        text: &Text,
+        occasion: String,
+    ) -> MemberLetter {
+        let unsubscribe = self.links.unsubscribe(&to.member, &to.address);
         MemberLetter {
-            member: mail.member.clone(),
-            to: to.clone(),
-            subject: format!("[{site}] {subject}"),
-            text,
-            unsubscribe: self.links.unsubscribe(&mail.member, to),
-            occasion: format!("{subject} {}", mail.until),
+            member: to.member.clone(),
+            to: to.address.clone(),
+            language: to.language,
+            subject: format!("[{sender}] {}", subject.in_language(to.language)),
+            text: text.in_language(to.language),
+            unsubscribe,
+            occasion,
         }
     }
 
-    pub(super) fn about_comments(&self, news: &CommentNews, to: &MailAddress) -> MemberLetter {
+    pub(super) fn queued(&self, mail: &QueuedMail, to: &LetterRecipient) -> MemberLetter {
+        let site = plain(&self.cluster.name);
+        let confirm = self.links.confirm(&to.member, &to.address);
+        let only_mail = t!("letter-if-you-did");
+        let keys = self.cluster.page("keys").unwrap_or_default();
+        let (subject, text) = match &mail.purpose {
+            MailPurpose::Invitation { link, .. } => (
+                t!("letter-invitation-subject"),
+                paragraphs([t!("letter-invitation", site, link, confirm), only_mail]),
+            ),
+            MailPurpose::Confirmation { .. } => (
+                t!("letter-confirmation-subject"),
+                paragraphs([t!("letter-confirmation", site, confirm), only_mail]),
+            ),
+            MailPurpose::Warning(MailWarning::KeyRequested) => (
+                t!("letter-key-requested-subject"),
+                t!("letter-key-requested", keys),
+            ),
+            MailPurpose::Warning(MailWarning::KeyAdded) => (
+                t!("letter-key-added-subject"),
+                t!("letter-key-added", site, keys),
+            ),
+            MailPurpose::Warning(MailWarning::ErasureOrdered) => (
+                t!("letter-erasure-subject"),
+                t!(
+                    "letter-erasure",
+                    page = self.cluster.page("mail").unwrap_or_default(),
+                    site
+                ),
+            ),
+        };
+        self.letter(
+            to,
+            &site,
+            &subject,
+            &text,
+            format!("{subject} {}", mail.until),
+        )
+    }
+
+    pub(super) fn about_comments(&self, news: &CommentNews, to: &LetterRecipient) -> MemberLetter {
         let page = self.cluster.page(&news.page());
-        let link = page.map_or_else(String::new, |page| format!("\n\nRead and answer: {page}"));
-        MemberLetter {
-            member: news.recipient.clone(),
-            to: to.clone(),
-            subject: format!("[{}] {}", plain(&self.cluster.name), news.heading()),
-            text: format!("{}{link}", news.sentence()),
-            unsubscribe: self.links.unsubscribe(&news.recipient, to),
-            occasion: news.occasion(),
-        }
+        let link = page.map(|page| t!("letter-read-answer", page));
+        let text = paragraphs([Some(news.sentence()), link]);
+        self.letter(
+            to,
+            &plain(&self.cluster.name),
+            &news.heading(),
+            &text,
+            news.occasion(),
+        )
     }
 
     pub(super) fn about_meeting(
         &self,
         meeting: &MeetingAnswer,
         group: &str,
-        member: &AgentId,
-        to: &MailAddress,
+        to: &LetterRecipient,
     ) -> MemberLetter {
         let (group, title) = (plain(group), short_title(&meeting.title));
         let texts = meeting
             .notice
             .iter()
             .flat_map(|notice| &notice.agenda)
-            .map(|line| plain(line));
+            .map(|line| Text::verbatim(plain(line)));
         let votes = meeting
             .items
             .iter()
-            .filter(|item| item.is_noticed && item.amends.is_none());
-        let agenda = texts.chain(votes.map(|item| format!("Vote: {}", plain(&item.title))));
-        let agenda: String = agenda.map(|line| format!("    - {line}\n")).collect();
-        let start = time::local(meeting.starts_at.timestamp());
-        let (place, rules) = (
-            plain(&meeting.place),
-            meeting_rules(&meeting.rules.rules()).join("\n"),
-        );
+            .filter(|item| item.is_noticed && item.amends.is_none())
+            .map(|item| t!("letter-vote-title", title = plain(&item.title)));
+        let agenda = texts.chain(votes).map(|line| indented("    - ", line));
+        let start = local_time(meeting.starts_at.timestamp());
+        let facts = [title.to_text(), start, plain(&meeting.place).to_text()];
         let page = self
             .cluster
             .page(&format!("meetings/{}", meeting.meeting_id));
-        let link = page.map_or_else(String::new, |page| {
-            format!("\n\nRead the proposals, or give a proxy: {page}")
-        });
-        MemberLetter {
-            member: member.clone(),
-            to: to.clone(),
-            subject: format!("[{group}] Meeting: {title}"),
-            text: format!(
-                "You are called to a meeting of {group}:\n\n    {title}\n    {start}\n    {place}\n\nAgenda:\n{agenda}\n{rules}{link}"
-            ),
-            unsubscribe: self.links.unsubscribe(member, to),
-            occasion: format!("{} notice", meeting.meeting_id),
-        }
+        let text = paragraphs([
+            t!("letter-you-called-meeting", group),
+            lines(facts.map(|fact| indented("    ", fact))),
+            lines([t!("letter-agenda")].into_iter().chain(agenda)),
+            lines(meeting_rules(&meeting.rules.rules())),
+            page.map(|page| t!("letter-read-proposals-give-proxy", page))
+                .to_text(),
+        ]);
+        let subject = t!("letter-meeting-title", title);
+        self.letter(
+            to,
+            &group,
+            &subject,
+            &text,
+            format!("{} notice", meeting.meeting_id),
+        )
     }
 
     /// `group` is the name of the vote's space.
@@ -163,54 +183,56 @@ impl LetterWriter {
         &self,
         (vote, announcement): (&RemindedVote, &Announcement),
         group: &str,
-        member: &AgentId,
-        to: &MailAddress,
+        to: &LetterRecipient,
     ) -> MemberLetter {
         let (group, title) = (plain(group), short_title(&vote.0.title));
-        let (heading, news, details, action) = match announcement {
+        let page = self.cluster.page_of(*vote.0.proposal_id);
+        let (subject, news, details, link) = match announcement {
             Announcement::Opened { until, .. } => (
-                "Vote",
+                t!("letter-vote-title", title),
                 match vote.0.state.round {
-                    1 => format!("A vote is open in {group}"),
-                    round => format!("Everybody in {group} votes again, in round {round}"),
+                    1 => t!("letter-vote-open", group),
+                    round => t!("letter-everybody-votes-again-round", group, round),
                 },
                 vote.time_to_vote(*until),
-                "Read it and vote",
+                t!("letter-read-vote", page),
             ),
-            Announcement::Reminder { until } => {
-                let repeated = vote.repeated().map(|why| sentence(&why) + "\n");
-                let repeated = repeated.unwrap_or_default();
-                (
-                    "Reminder",
-                    format!("Your vote is still missing in {group}"),
-                    format!("{repeated}{}", vote.time_to_vote(*until)),
-                    "Read it and vote",
-                )
-            }
+            Announcement::Reminder { until } => (
+                t!("letter-reminder-title", title),
+                t!("letter-your-vote-still-missing", group),
+                lines([vote.repeated(), Some(vote.time_to_vote(*until))]),
+                t!("letter-read-vote", page),
+            ),
             Announcement::Result { outcome, .. } => (
-                "Result",
-                format!("A vote has ended in {group}"),
+                t!("letter-result-title", title),
+                t!("letter-vote-ended", group),
                 result(vote, outcome.known()),
-                "See the count and the proof",
+                t!("letter-see-count-proof", page),
             ),
             Announcement::ReportDue => (
-                "Report",
-                format!("Your report on a decision is due in {group}"),
-                "Did it have the effect that you expected?".to_owned(),
-                "Read it and report",
+                t!("letter-report-title", title),
+                t!("letter-your-report-decision-due", group),
+                t!("letter-did-effect-you-expected"),
+                t!("letter-read-report", page),
             ),
         };
-        let page = self.cluster.page_of(*vote.0.proposal_id);
-        let link = page.map_or_else(String::new, |page| format!("\n{action}: {page}"));
-        MemberLetter {
-            member: member.clone(),
-            to: to.clone(),
-            subject: format!("[{group}] {heading}: {title}"),
-            text: format!("{news}:\n\n    {title}\n\n{details}{link}"),
-            unsubscribe: self.links.unsubscribe(member, to),
-            occasion: format!("{} {}", vote.0.proposal_id, announcement.name(vote)),
-        }
+        let details = lines([Some(details), page.and(Some(link))]);
+        let text = paragraphs([news, indented("    ", title.to_text()), details]);
+        let occasion = format!("{} {}", vote.0.proposal_id, announcement.name(vote));
+        self.letter(to, &group, &subject, &text, occasion)
     }
+}
+
+fn paragraphs(parts: impl IntoIterator<Item: ToText>) -> Text {
+    Text::joined(parts, "\n\n")
+}
+
+fn lines(parts: impl IntoIterator<Item: ToText>) -> Text {
+    Text::joined(parts, "\n")
+}
+
+fn indented(indent: &str, line: Text) -> Text {
+    Text::joined([indent.to_text(), line], "")
 }
 
 /// A title on one line, so that it cannot pass for another part of the mail.
@@ -222,18 +244,21 @@ fn short_title(title: &str) -> String {
     }
 }
 
-fn result(vote: &RemindedVote, outcome: Option<Outcome>) -> String {
+fn result(vote: &RemindedVote, outcome: Option<Outcome>) -> Text {
     let proposal = &vote.0;
     match (outcome, ElectionOutcome::with_names(proposal, short_title)) {
         (Some(Outcome::Approved), _) if proposal.method == Method::Budget => {
-            "The budget is decided.".to_owned()
+            t!("letter-budget-decided")
         }
         (Some(Outcome::Approved | Outcome::NoConsensus), Some(election)) => {
             // A line never begins with a label, so that no label can pass for another part of the mail.
-            format!("Result: {}", election.sentences().join(" "))
+            t!(
+                "letter-election-result",
+                sentences = Text::paragraph(election.sentences())
+            )
         }
-        (Some(outcome), _) => sentence(&outcome_text(outcome)),
-        (None, _) => "Voting is over.".to_owned(),
+        (Some(outcome), _) => outcome_text(outcome).sentence(),
+        (None, _) => t!("letter-voting-over"),
     }
 }
 
@@ -249,7 +274,8 @@ impl MemberLetter {
             .bytes(self.occasion.as_bytes())
             .finish();
         let unsubscribe = &self.unsubscribe;
-        let text = format!("{}\n\n-- \nUnsubscribe: {unsubscribe}\n", self.text);
+        let footer = t!("letter-footer", unsubscribe).in_language(self.language);
+        let text = format!("{}\n\n-- \n{footer}\n", self.text);
         let one_click = "List-Unsubscribe=One-Click".to_owned();
         let build = || -> Result<Message, Box<dyn std::error::Error>> {
             let envelope =
@@ -259,6 +285,7 @@ impl MemberLetter {
             Ok(mailer
                 .head(shown.into(), &self.subject, &id)
                 .envelope(envelope)
+                .raw_header(header("Content-Language", self.language.tag().to_owned()))
                 .raw_header(header("List-Unsubscribe", format!("<{unsubscribe}>")))
                 .raw_header(header("List-Unsubscribe-Post", one_click))
                 .singlepart(SinglePart::plain(text))?)
@@ -288,6 +315,14 @@ mod tests {
         }
     }
 
+    fn ann(language: Language) -> LetterRecipient {
+        LetterRecipient {
+            member: "ann".parse().unwrap(),
+            address: "ann@example.org".parse().unwrap(),
+            language,
+        }
+    }
+
     fn message(letter: &MemberLetter) -> Message {
         let from = "aegis@example.org".parse().unwrap();
         let mailer = Mailer::new("smtp://mail.example.org", &from).unwrap();
@@ -307,14 +342,21 @@ mod tests {
             member: "buy.pills".parse().unwrap(),
             until: 0,
             purpose: MailPurpose::Confirmation { to: to.clone() },
+            language: Language::ENGLISH,
         };
-        let letter = writer().queued(&mail, &to);
+        let recipient = LetterRecipient {
+            member: mail.member.clone(),
+            address: to.clone(),
+            language: mail.language,
+        };
+        let letter = writer().queued(&mail, &recipient);
         let message = message(&letter);
         let head = head(&message);
         assert!(!head.contains("buy.pills") && !letter.text.contains("buy.pills"));
         assert_eq!(message.envelope().to()[0].to_string(), to.to_string());
         for line in [
             "To: ann@example.org",
+            "Content-Language: en",
             &format!("List-Unsubscribe: <{}>", letter.unsubscribe),
             "List-Unsubscribe-Post: List-Unsubscribe=One-Click",
         ] {
@@ -332,10 +374,16 @@ mod tests {
         (vote.0.state.winner, vote.0.state.tied) = (Some(a.clone()), vec![a, b]);
         let tied = "Result: Zoë and Bo\u{fffd}Bcc are tied.";
         let told = result(&vote, Some(Outcome::Approved));
-        assert_eq!(told, format!("{tied} By the rule for ties, Zoë wins."));
+        assert_eq!(
+            told.to_string(),
+            format!("{tied} By the rule for ties, Zoë wins.")
+        );
         vote.0.state.winner = None;
         let told = result(&vote, Some(Outcome::NoConsensus));
-        assert_eq!(told, format!("{tied} In this vote, a tie decides nothing."));
+        assert_eq!(
+            told.to_string(),
+            format!("{tied} In this vote, a tie decides nothing.")
+        );
     }
 
     #[test]
@@ -346,8 +394,8 @@ mod tests {
             at: time("2027-01-08T09:00:00Z"),
             outcome: Outcome::NoQuorum.into(),
         };
-        let (member, to) = ("ann".parse().unwrap(), "ann@example.org".parse().unwrap());
-        let letter = writer().about_vote((&vote, &result), "Süd\n", &member, &to);
+
+        let letter = writer().about_vote((&vote, &result), "Süd\n", &ann(Language::ENGLISH));
         assert_eq!(
             letter.text,
             "A vote has ended in Süd\u{fffd}:\n\n    Roof\u{fffd}\u{fffd}Bcc: eve@example.org =?utf-8?q?=0A?=\n\n\
@@ -355,5 +403,53 @@ mod tests {
         );
         let head = head(&message(&letter));
         assert!(!head.contains("Bcc") && !head.contains("?q?"), "{head}");
+    }
+
+    #[test]
+    fn a_mail_in_another_language_has_no_english_words() {
+        let (writer, to) = (writer(), ann(Language::PSEUDO));
+        let mut vote = closed(Outcome::NoQuorum);
+        vote.0.core.title = "7".to_owned();
+        let at = time("2027-01-08T09:00:00Z");
+        let outcome = Outcome::NoQuorum.into();
+        let announcements = [
+            Announcement::Opened { at, until: at },
+            Announcement::Reminder { until: at },
+            Announcement::Result { at, outcome },
+            Announcement::ReportDue,
+        ];
+        let about_votes = announcements.map(|it| writer.about_vote((&vote, &it), "prod", &to));
+        let purposes = [
+            MailPurpose::Invitation {
+                to: to.address.clone(),
+                link: "https://a.org".to_owned(),
+            },
+            MailPurpose::Confirmation {
+                to: to.address.clone(),
+            },
+            MailPurpose::Warning(MailWarning::KeyRequested),
+            MailPurpose::Warning(MailWarning::KeyAdded),
+            MailPurpose::Warning(MailWarning::ErasureOrdered),
+        ];
+        let queued = purposes.map(|purpose| {
+            let mail = QueuedMail {
+                member: to.member.clone(),
+                until: 0,
+                purpose,
+                language: to.language,
+            };
+            writer.queued(&mail, &to)
+        });
+        for letter in about_votes.into_iter().chain(queued) {
+            let text = format!("{} {}", letter.subject, letter.text).replace("prod", "");
+            let mut words = text
+                .split_whitespace()
+                .filter(|word| !word.starts_with("https:"));
+            // The name of a time zone has capital letters.
+            assert!(
+                !words.any(|word| word.contains(|char: char| char.is_ascii_lowercase())),
+                "{text}"
+            );
+        }
     }
 }

@@ -1,11 +1,11 @@
 //! Sends the mails in the outbox of a space.
 
+use aegis_language::Language;
 use aegis_ledger::AgentId;
-use aegis_mailing::{
-    MailAddress, MailFolder, MailPurpose, MailWarning, QueuedMail, QueuedName, SpaceMail,
-};
+use aegis_mailing::{MailFolder, MailPurpose, MailWarning, QueuedMail, QueuedName, SpaceMail};
 use jiff::Timestamp;
 
+use super::letters::LetterRecipient;
 use super::post::{Allowance, Post, PostResult, TURN_MAX};
 use crate::error::NotifyError;
 
@@ -27,6 +27,7 @@ pub(super) fn warn(
         member,
         until: Timestamp::now().as_second() + WARNING_VALID_S,
         purpose: MailPurpose::Warning(warning),
+        language: Language::default(),
     };
     Ok(space.outbox().put(&name, &mail)?)
 }
@@ -84,12 +85,12 @@ pub(super) async fn send(
     Ok(())
 }
 
-/// Returns a waiting mail with its address, unless it must not be sent any more.
+/// Returns a waiting mail with its recipient, unless it must not be sent any more.
 fn read_sendable(
     folder: &MailFolder,
     space: &SpaceMail,
     name: &QueuedName,
-) -> Result<Option<(QueuedMail, MailAddress)>, NotifyError> {
+) -> Result<Option<(QueuedMail, LetterRecipient)>, NotifyError> {
     let mail = space.outbox().get(name)?;
     let Some(mail) = mail.filter(|mail| mail.until > Timestamp::now().as_second()) else {
         return Ok(None);
@@ -100,8 +101,16 @@ fn read_sendable(
         return Ok(None);
     }
     let to = match &mail.purpose {
-        MailPurpose::Invitation { to, .. } | MailPurpose::Confirmation { to } => Some(to.clone()),
-        MailPurpose::Warning(_) => space.subscription(&mail.member)?.confirmed,
+        MailPurpose::Invitation { to, .. } | MailPurpose::Confirmation { to } => {
+            Some(LetterRecipient {
+                member: mail.member.clone(),
+                address: to.clone(),
+                language: mail.language,
+            })
+        }
+        MailPurpose::Warning(_) => {
+            LetterRecipient::subscribed(&mail.member, space.subscription(&mail.member)?)
+        }
     };
     Ok(to.map(|to| (mail, to)))
 }
@@ -122,8 +131,8 @@ mod tests {
     use crate::members::records::MemberRecords;
     use crate::notes::Notes;
 
-    /// Takes one turn like a notifier that has just started. Returns the recipients that the server was offered.
-    async fn turn(dir: &Path, behaviour: Behaviour) -> Vec<String> {
+    /// Takes one turn like a notifier that has just started. Returns the lines that the server has received.
+    async fn session(dir: &Path, behaviour: Behaviour) -> Vec<String> {
         let (port, received) = server(behaviour).await;
         let from = "aegis@example.org".parse().unwrap();
         let mailer = Arc::new(Mailer::new(&format!("smtp://127.0.0.1:{port}"), &from).unwrap());
@@ -139,7 +148,12 @@ mod tests {
         .unwrap();
         let folder = MailFolder::of_registrar(dir);
         send(&folder, &folder.space(None), &mut post).await.unwrap();
-        let lines = received.await.unwrap().into_iter();
+        received.await.unwrap()
+    }
+
+    /// Takes one turn, and returns the recipients that the server was offered.
+    async fn turn(dir: &Path, behaviour: Behaviour) -> Vec<String> {
+        let lines = session(dir, behaviour).await.into_iter();
         let recipients = lines.filter_map(|line| Some(line.strip_prefix("RCPT TO:")?.to_owned()));
         recipients.collect()
     }
@@ -160,6 +174,7 @@ mod tests {
             member: "ann".parse().unwrap(),
             until: i64::MAX,
             purpose: MailPurpose::Confirmation { to },
+            language: Language::ENGLISH,
         };
         folder.space(None).outbox().put(&name, &mail).unwrap();
     }
@@ -198,5 +213,30 @@ mod tests {
         );
         folder.space(None).set_limit(3).unwrap();
         assert_eq!(turn(dir.path(), Behaviour::Takes).await.len(), 1);
+    }
+
+    #[tokio::test]
+    async fn a_warning_is_queued_in_english_and_sent_in_the_language_of_its_member() {
+        let dir = tempfile::tempdir().unwrap();
+        let folder = enabled(dir.path(), 2);
+        let member: AgentId = "ann".parse().unwrap();
+        for language in Language::all().chain([Language::PSEUDO]) {
+            let subscription = MailSubscription {
+                confirmed: "ann@example.org".parse().ok(),
+                language,
+                ..MailSubscription::default()
+            };
+            folder.space(None).save(&member, &subscription).unwrap();
+            warn(&folder, member.clone(), MailWarning::KeyAdded).unwrap();
+            let lines = session(dir.path(), Behaviour::Takes).await;
+            assert!(
+                lines.contains(&format!("Content-Language: {}", language.tag())),
+                "{lines:#?}"
+            );
+            for english in ["A new key can vote", "Unsubscribe: https"] {
+                let is_found = lines.iter().any(|line| line.contains(english));
+                assert_eq!(is_found, language == Language::ENGLISH, "{lines:#?}");
+            }
+        }
     }
 }

@@ -10,6 +10,7 @@ use aegis_mailing::{MailFolder, SpaceMail};
 use jiff::{SignedDuration, Timestamp};
 
 use super::announcement::{Announcement, AnnouncementPlan};
+use super::letters::LetterRecipient;
 use super::post::{Allowance, Post, PostResult, TURN_MAX};
 use super::records::MemberRecords;
 use crate::error::NotifyError;
@@ -219,7 +220,7 @@ impl VoteAnnouncer {
         for member in members.iter().take(TURN_MAX) {
             let subscription = space.subscription(member)?;
             let is_news = news.is_news_since(subscription.confirmed_at);
-            let to = match subscription.confirmed {
+            let to = match LetterRecipient::subscribed(member, subscription) {
                 Some(to) if is_news && concerns(client, news, member).await? => to,
                 _ => {
                     journal.add(member)?;
@@ -231,9 +232,9 @@ impl VoteAnnouncer {
             }
             let letter = match news {
                 News::Vote(vote, announcement) => {
-                    writer.about_vote((vote, announcement), &group, member, &to)
+                    writer.about_vote((vote, announcement), &group, &to)
                 }
-                News::Meeting(meeting) => writer.about_meeting(meeting, &group, member, &to),
+                News::Meeting(meeting) => writer.about_meeting(meeting, &group, &to),
             };
             journal.add(member)?;
             if let PostResult::Failed(at) = post.send(attempt(member), &allowance, &letter).await? {

@@ -7,10 +7,12 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::time::{Duration, SystemTime};
 
+use aegis_client::others::with_causes;
 use aegis_crypto::claims::AgentType;
 use aegis_crypto::{Digest, Kid};
 use aegis_files::secret::{self, SecretError};
 use aegis_files::state::{self, StateError};
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::AgentId;
 use aegis_mailing::MailFolder;
 use serde::{Deserialize, Serialize};
@@ -88,21 +90,29 @@ impl JoinRequest {
 
 /// A request cannot be added, found or answered.
 #[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_text())]
 pub enum QueueError {
-    #[error(
-        "{WAITING_MAX} requests are pending already; try again after an operator has decided on some"
-    )]
     Full,
-    #[error(
-        "an operator has refused your request; ask them why, or log in if this registrar offers it"
-    )]
     Refused,
-    #[error("there is no request to join with the key {0}")]
     UnknownRequest(Kid),
     #[error(transparent)]
     Secret(#[from] SecretError),
     #[error(transparent)]
     State(#[from] StateError),
+}
+
+impl ToText for QueueError {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::Full => t!("registrar-request-requests-pending", max = WAITING_MAX),
+            Self::Refused => t!("registrar-operator-refused-your"),
+            Self::UnknownRequest(kid) => Text::untranslated(format_args!(
+                "there is no request to join with the key {kid}"
+            )),
+            Self::Secret(error) => Text::untranslated(with_causes(error)),
+            Self::State(error) => Text::untranslated(with_causes(error)),
+        }
+    }
 }
 
 /// The link with which a waiting key came.

@@ -8,10 +8,11 @@ use std::time::Duration;
 
 use aegis_crypto::claims::AgentType;
 use aegis_files::state::StateError;
+use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::{AgentId, Role};
-use axum::Json;
 use axum::body::Body;
 use axum::extract::{Query, State};
+use axum::{Extension, Json};
 use http::{HeaderMap, StatusCode, header};
 use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
@@ -55,6 +56,14 @@ struct TypedPerson {
 #[serde(deny_unknown_fields)]
 pub(crate) struct UploadQuery {
     confirm: bool,
+    #[serde(default)]
+    language: Language,
+}
+
+#[derive(Deserialize)]
+pub(crate) struct TypedQuery {
+    #[serde(default)]
+    language: Language,
 }
 
 /// A list with what its sender wants.
@@ -63,13 +72,21 @@ struct ListRequest {
     confirm: bool,
     namesakes: bool,
     is_typed: bool,
+    /// The language of the invitations.
+    mail_language: Language,
+    /// The language of the sender's page.
+    page_language: Language,
 }
 
 /// What a list would do, or has done.
 #[derive(Serialize)]
 pub(crate) struct ListOutcome {
-    understood: Vec<String>,
-    problems: Vec<String>,
+    understood: Vec<Text>,
+    /// The sentences of `understood` in the language of the request.
+    understood_messages: Vec<String>,
+    problems: Vec<Text>,
+    /// The sentences of `problems` in the language of the request.
+    problems_messages: Vec<String>,
     problem_count: usize,
     counts: RowCounts,
     people: Vec<ShownPerson>,
@@ -122,8 +139,12 @@ struct ShownPerson {
     mail: Option<MailQueuing>,
 }
 
-fn unreadable(error: impl ToString) -> JoinRefusal {
-    refusal(StatusCode::UNPROCESSABLE_ENTITY, "unreadable_list", error)
+fn unreadable(error: impl ToText) -> JoinRefusal {
+    refusal(
+        StatusCode::UNPROCESSABLE_ENTITY,
+        "unreadable_list",
+        error.to_text(),
+    )
 }
 
 /// Writes typed people as a list, so they get the same checks as uploaded ones.
@@ -143,6 +164,8 @@ fn as_csv(people: &[TypedPerson]) -> String {
 
 pub(crate) async fn typed(
     State(registrar): State<Arc<RegistrarServer>>,
+    Extension(page_language): Extension<Language>,
+    Query(query): Query<TypedQuery>,
     Signed { member, body }: Signed<TypedPeople>,
 ) -> Result<Json<ListOutcome>, JoinRefusal> {
     let manager = SpaceManager::of(&registrar, member).await?;
@@ -151,6 +174,8 @@ pub(crate) async fn typed(
         confirm: body.confirm,
         namesakes: body.namesakes,
         is_typed: true,
+        mail_language: query.language,
+        page_language,
     };
     to_the_end(async move { request.answer(&registrar, &manager).await }).await
 }
@@ -158,7 +183,8 @@ pub(crate) async fn typed(
 pub(crate) async fn uploaded(
     State(registrar): State<Arc<RegistrarServer>>,
     signed: SignedHead,
-    Query(UploadQuery { confirm }): Query<UploadQuery>,
+    Extension(page_language): Extension<Language>,
+    Query(query): Query<UploadQuery>,
     headers: HeaderMap,
     body: Body,
 ) -> Result<Json<ListOutcome>, JoinRefusal> {
@@ -166,29 +192,28 @@ pub(crate) async fn uploaded(
     let declared = headers.get(header::CONTENT_LENGTH);
     let declared = declared.and_then(|value| value.to_str().ok()?.parse::<usize>().ok());
     if declared.is_some_and(|bytes| bytes > BYTES_MAX) {
-        let detail = format!("the file is larger than {} MB", BYTES_MAX >> 20);
+        let detail = t!("registrar-file-larger-than-mb", size = BYTES_MAX >> 20);
         return Err(refusal(StatusCode::PAYLOAD_TOO_LARGE, "too_large", detail));
     }
     to_the_end(async move {
         let turn = timeout(TURN_TIMEOUT, registrar.uploading.lock()).await;
         let _turn = turn.map_err(|_| {
-            let detail = "another list is being read; try again in a moment";
+            let detail = t!("registrar-another-list-being");
             refusal(StatusCode::TOO_MANY_REQUESTS, "busy", detail)
         })?;
         let bytes = timeout(UPLOAD_TIMEOUT, signed.read(body, BYTES_MAX)).await;
         let bytes = bytes.map_err(|_| {
-            let detail = format!(
-                "the file did not arrive within {} s",
-                UPLOAD_TIMEOUT.as_secs()
-            );
+            let detail = t!("registrar-file-did-not", seconds = UPLOAD_TIMEOUT.as_secs());
             refusal(StatusCode::REQUEST_TIMEOUT, "request_timeout", detail)
         })??;
         let list = in_background(move || MemberList::read(bytes.into(), None)).await;
         let request = ListRequest {
             list: list.map_err(unreadable)?,
-            confirm,
+            confirm: query.confirm,
             namesakes: false,
             is_typed: false,
+            mail_language: query.language,
+            page_language,
         };
         request.answer(&registrar, &manager).await
     })
@@ -205,7 +230,7 @@ async fn to_the_end(
         Err(error) => Err(refusal(
             StatusCode::INTERNAL_SERVER_ERROR,
             "internal",
-            error,
+            Text::untranslated(error),
         )),
     }
 }
@@ -238,7 +263,7 @@ impl ListRequest {
                 invited.await?
             }
             (true, _) => {
-                let detail = "nobody was invited; correct the doubtful rows first";
+                let detail = t!("registrar-nobody-invited-correct");
                 return Err(refusal(
                     StatusCode::UNPROCESSABLE_ENTITY,
                     "doubtful_rows",
@@ -246,9 +271,11 @@ impl ListRequest {
                 ));
             }
         };
-        let mut outcome = ListOutcome::new(&plan, &roster, &links, self.is_typed);
+        let mut outcome =
+            ListOutcome::new(&plan, &roster, &links, self.is_typed, self.page_language);
         if self.confirm {
-            let queuings = mail_invitations(registrar, manager, &plan, &links).await?;
+            let queuings =
+                mail_invitations(registrar, manager, &plan, &links, self.mail_language).await?;
             let is_queued = |queuing: &&Option<_>| **queuing == Some(MailQueuing::Queued);
             outcome.counts.mailed = queuings.iter().filter(is_queued).count();
             for (person, queuing) in outcome.people.iter_mut().zip(queuings) {
@@ -267,6 +294,7 @@ async fn mail_invitations(
     manager: &SpaceManager,
     plan: &ListPlan,
     links: &[Option<(AgentId, String)>],
+    language: Language,
 ) -> Result<Vec<Option<MailQueuing>>, StateError> {
     let space = registrar.mail.folder.space(Some(manager.space.id.clone()));
     let mut mails = registrar.mail.first_mails(space)?;
@@ -274,7 +302,7 @@ async fn mail_invitations(
     let rows = rows.map(|(row, link)| row.person.mail.clone().zip(link.clone()));
     let rows: Vec<_> = rows.collect();
     let invite = move |row: Option<(String, (AgentId, String))>| {
-        let queuing = row.map(|(address, (id, link))| mails.invite(&id, &address, &link));
+        let queuing = row.map(|(address, (id, link))| mails.invite(&id, &address, &link, language));
         queuing.transpose()
     };
     in_background(move || rows.into_iter().map(invite).collect()).await
@@ -293,19 +321,23 @@ fn check_room(manager: &SpaceManager, roster: &Roster, plan: &ListPlan) -> Resul
     if new <= free {
         return Ok(());
     }
-    let detail = format!(
-        "the space has room for {free} more people, not for {new}; revoke invitations that are not needed, or ask the operator"
-    );
+    let detail = t!("registrar-space-room-more", free, new);
     Err(refusal(StatusCode::CONFLICT, "space_full", detail))
 }
 
-fn sentences(understood: &Understood) -> Vec<String> {
+fn sentences(understood: &Understood) -> Vec<Text> {
     let columns = understood
         .columns
         .iter()
         .filter(|column| !column.heading.is_empty());
-    let columns = columns.map(|column| format!("Column “{}”: {}.", column.heading, column.meaning));
-    let format = format!("The file is {}.", understood.format);
+    let columns = columns.map(|column| {
+        t!(
+            "registrar-column",
+            heading = column.heading,
+            meaning = column.meaning
+        )
+    });
+    let format = t!("registrar-file", format = understood.format);
     [format]
         .into_iter()
         .chain(columns)
@@ -319,6 +351,7 @@ impl ListOutcome {
         roster: &Roster,
         links: &[Option<(AgentId, String)>],
         is_typed: bool,
+        language: Language,
     ) -> Self {
         // Typed people have no row of headings.
         let line = |line: u64| line.saturating_sub(is_typed.into());
@@ -344,14 +377,29 @@ impl ListOutcome {
                 mail: None,
             }
         });
+        let understood = match is_typed {
+            true => Vec::new(),
+            false => sentences(&plan.understood),
+        };
+        let problems = problems.map(|row| {
+            t!(
+                "registrar-problem-in-line",
+                line = line(row.line),
+                reason = row.reason
+            )
+        });
+        let problems: Vec<_> = problems.collect();
+        let translated = |texts: &[Text]| {
+            texts
+                .iter()
+                .map(|text| text.in_language(language))
+                .collect()
+        };
         Self {
-            understood: match is_typed {
-                true => Vec::new(),
-                false => sentences(&plan.understood),
-            },
-            problems: problems
-                .map(|row| format!("Line {}: {}", line(row.line), row.reason))
-                .collect(),
+            understood_messages: translated(&understood),
+            understood,
+            problems_messages: translated(&problems),
+            problems,
             problem_count: plan.refused.len(),
             counts: RowCounts {
                 new: count(RowState::New),

@@ -10,7 +10,8 @@ use aegis_answers::invitations::{self, InvitationEntry, InvitationState};
 use aegis_answers::spaces::Space;
 use aegis_client::Client;
 use aegis_crypto::claims::AgentType;
-use aegis_ledger::{AgentId, InvitationFault, InvitationPurpose, KEYS_MAX, Role, Standing};
+use aegis_language::{Text, t};
+use aegis_ledger::{AgentId, InvitationPurpose, KEYS_MAX, Role, Standing};
 use axum::Json;
 use axum::extract::State;
 use http::StatusCode;
@@ -34,16 +35,20 @@ pub(crate) struct SpaceManager {
     client: Client,
 }
 
-fn forbidden(detail: impl ToString) -> JoinRefusal {
+fn forbidden(detail: Text) -> JoinRefusal {
     refusal(StatusCode::FORBIDDEN, "forbidden", detail)
 }
 
-fn conflict(detail: impl ToString) -> JoinRefusal {
+fn not_an_owner() -> JoinRefusal {
+    forbidden(t!("registrar-only-owners-can"))
+}
+
+fn conflict(detail: Text) -> JoinRefusal {
     refusal(StatusCode::CONFLICT, "refused", detail)
 }
 
 fn unknown() -> JoinRefusal {
-    let detail = "nobody with this id was invited to your space";
+    let detail = t!("registrar-nobody-id-invited");
     refusal(StatusCode::NOT_FOUND, "unknown_agent", detail)
 }
 
@@ -55,11 +60,10 @@ pub(crate) fn may_invite(agent: &Agent) -> bool {
 impl SpaceManager {
     pub(crate) async fn of(registrar: &RegistrarServer, agent: Agent) -> Result<Self, JoinRefusal> {
         if !may_invite(&agent) {
-            return Err(forbidden("only owners and managers look after invitations"));
+            return Err(forbidden(t!("registrar-only-owners-managers")));
         }
         let space = registrar.space_of(&agent.agent_id).await?;
-        let space =
-            space.ok_or_else(|| forbidden("only the operator invites to the space `default`"))?;
+        let space = space.ok_or_else(|| forbidden(t!("registrar-only-operator-invites")))?;
         let client = registrar.client.in_space(&space.space);
         Ok(Self {
             agent,
@@ -90,12 +94,12 @@ impl SpaceManager {
         let latest = recorded.and_then(|mut recorded| recorded.invitations.pop());
         let latest = latest.ok_or_else(unknown)?;
         if latest.role != Role::Member {
-            return Err(forbidden(InvitationFault::RoleByOperator));
+            return Err(forbidden(t!("registrar-only-operator-can")));
         }
         let is_plain = latest.weight == 1 && latest.purpose == InvitationPurpose::Join;
         match is_plain || self.agent.has_role(Role::Owner) {
             true => Ok(latest),
-            false => Err(forbidden(InvitationFault::NotAnOwner)),
+            false => Err(not_an_owner()),
         }
     }
 }
@@ -174,7 +178,7 @@ pub(crate) async fn renew(
     let _turn = registrar.busy_spaces.enter(&manager.space.id)?;
     let latest = manager.latest_of(&agent_id).await?;
     if registrar.registered(&agent_id).await?.is_some() {
-        return Err(conflict("this person has joined already"));
+        return Err(conflict(t!("registrar-person-joined-already")));
     }
     let inviter = manager.inviter(&registrar);
     let invitee = inviter
@@ -182,8 +186,7 @@ pub(crate) async fn renew(
         .await?
         .remove(&agent_id);
     let invitee = invitee.filter(|invitee| invitee.r#type == AgentType::Human);
-    let invitee =
-        invitee.ok_or_else(|| conflict("only whoever made this invitation can renew it"))?;
+    let invitee = invitee.ok_or_else(|| conflict(t!("registrar-only-whoever-made")))?;
     let (cluster_id, id) = (registrar.cluster_id, agent_id.clone());
     let invitation = Invitation {
         weight: latest.weight,
@@ -202,12 +205,12 @@ pub(crate) async fn revoke(
     let latest = manager.latest_of(&body.agent_id).await?;
     match latest.state.known() {
         Some(InvitationState::Used) => {
-            return Err(conflict("the invitation has already been used"));
+            return Err(conflict(t!("registrar-invitation-already-been-used")));
         }
         Some(InvitationState::Revoked | InvitationState::Refused) => {}
         // Otherwise one owner could keep another from getting a key.
         _ if latest.purpose == InvitationPurpose::Key && latest.asked_by.is_none() => {
-            return Err(forbidden("only the operator can revoke this link"));
+            return Err(forbidden(t!("registrar-only-operator-can-revoke")));
         }
         _ => registrar.inviter().revoke(body.agent_id.clone()).await?,
     }
@@ -222,7 +225,7 @@ pub(crate) async fn replace_key(
 ) -> Result<Json<NewLink>, JoinRefusal> {
     let (manager, agent_id) = (SpaceManager::of(&registrar, member).await?, body.agent_id);
     if !manager.agent.has_role(Role::Owner) {
-        return Err(forbidden(InvitationFault::NotAnOwner));
+        return Err(not_an_owner());
     }
     manager.check_is_here(&agent_id)?;
     let registered = registrar.registered(&agent_id).await?.ok_or_else(unknown)?;
@@ -232,9 +235,7 @@ pub(crate) async fn replace_key(
     };
     // Otherwise the member would learn this only after the two days.
     if registered.into_agent().kids().count() >= KEYS_MAX {
-        return Err(conflict(format_args!(
-            "this member has {KEYS_MAX} keys already; ask the operator to revoke the lost ones"
-        )));
+        return Err(conflict(t!("registrar-member-key-keys", max = KEYS_MAX)));
     }
     let link = manager
         .inviter(&registrar)

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_crypto::{Digest, Jwk, Jws, Kid, Typ};
+use aegis_language::{Text, t};
 use aegis_ledger::{AgentId, STATEMENT_BYTES_MAX};
 use axum::Json;
 use axum::extract::State;
@@ -40,15 +41,15 @@ impl<T: DeserializeOwned> DeviceStatement<T> {
     }
 
     fn verify(text: &str, cluster_id: Digest, url: &str, now: i64) -> Result<Self, JoinRefusal> {
-        let damaged = |_| not_signed("the link is incomplete or was changed: copy the whole link");
+        let damaged = |_| not_signed(t!("registrar-link-incomplete-changed"));
         let statement = Jws::parse(text, Typ::DEVICE, STATEMENT_BYTES_MAX).map_err(damaged)?;
         let claims: Self = statement.claims().map_err(damaged)?;
         statement.verify(claims.jwk.public_key()).map_err(damaged)?;
         if !(1..=STATEMENT_SECONDS_MAX).contains(&claims.exp.saturating_sub(now)) {
-            return Err(not_signed("the link has expired; create another one"));
+            return Err(not_signed(t!("registrar-link-expired-create")));
         }
         if claims.aud != cluster_id || claims.registrar.as_ref().is_some_and(|named| named != url) {
-            return Err(not_signed("the link is for another site"));
+            return Err(not_signed(t!("registrar-link-another-site")));
         }
         Ok(claims)
     }
@@ -99,7 +100,8 @@ pub(crate) async fn devices(
         DeviceCommand::Refuse(kid) => registrar.refuse_key(&sub, &kid).await?,
         DeviceCommand::Add => {
             let proof = body.proof;
-            let proof = proof.ok_or_else(|| not_signed("the new key is missing"))?;
+            let proof =
+                proof.ok_or_else(|| not_signed(Text::untranslated("the new key is missing")))?;
             let signer = statement.jwk.public_key().kid();
             registrar.queue_key(&member, signer, proof, WAIT).await?;
         }

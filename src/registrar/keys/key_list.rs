@@ -6,6 +6,7 @@ use std::time::Duration;
 
 use aegis_answers::agents::Agent;
 use aegis_crypto::Kid;
+use aegis_language::t;
 use aegis_ledger::{AgentId, Standing};
 use axum::body::Body;
 use axum::extract::State;
@@ -98,7 +99,7 @@ fn now() -> i64 {
 }
 
 fn unknown_key() -> JoinRefusal {
-    let detail = "this key neither works nor waits; ask for another link";
+    let detail = t!("registrar-key-neither-works");
     refusal(StatusCode::NOT_FOUND, "unknown_key", detail)
 }
 

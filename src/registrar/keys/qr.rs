@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use aegis_language::Text;
 use axum::Json;
 use http::StatusCode;
 use qrcode::{Color, EcLevel, QrCode};
@@ -57,7 +58,11 @@ impl QrDrawing {
 pub(crate) async fn draw(request: Signed<QrRequest>) -> Result<Json<QrDrawing>, JoinRefusal> {
     QrDrawing::of(&request.body.link).map(Json).ok_or_else(|| {
         let detail = format!("the link has more than {LINK_BYTES_MAX} bytes");
-        refusal(StatusCode::BAD_REQUEST, "invalid_body", detail)
+        refusal(
+            StatusCode::BAD_REQUEST,
+            "invalid_body",
+            Text::untranslated(detail),
+        )
     })
 }
 

@@ -8,6 +8,7 @@ use std::time::Duration;
 use aegis_answers::agents::Agent;
 use aegis_crypto::Kid;
 use aegis_crypto::claims::RegistrationClaims;
+use aegis_language::t;
 use aegis_ledger::{AgentId, KEYS_MAX};
 use aegis_probes::WatchedTask;
 use http::StatusCode;
@@ -35,7 +36,7 @@ pub(crate) struct WaitingKey {
 }
 
 pub(crate) fn key_refused() -> JoinRefusal {
-    let detail = "this key was refused, or its link was revoked; you need a new link";
+    let detail = t!("registrar-key-refused-link");
     refusal(StatusCode::FORBIDDEN, "request_refused", detail)
 }
 
@@ -90,7 +91,7 @@ impl RegistrarServer {
             return Err(key_refused());
         }
         if kids.len() >= KEYS_MAX {
-            let detail = format!("you have {KEYS_MAX} keys already; revoke one of them first");
+            let detail = t!("registrar-you-key-keys", max = KEYS_MAX);
             return Err(refusal(StatusCode::CONFLICT, "keys_max", detail));
         }
         self.queue.ask(&kid, &JoinRequest::of_device(device))?;
@@ -114,7 +115,7 @@ impl RegistrarServer {
     ) -> Result<(Invitation, RegistrationClaims), JoinRefusal> {
         let registered = self.registered(&device.agent).await?;
         let registered = registered.filter(|agent| !agent.is_gone());
-        let registered = registered.ok_or_else(|| not_signed("the member was removed"))?;
+        let registered = registered.ok_or_else(|| not_signed(t!("registrar-member-removed")))?;
         let invitation = registered.invitation(self.cluster_id, WAIT)?;
         if !is_backed_by(&registered.into_agent(), device) {
             return Err(key_refused());

@@ -1,7 +1,6 @@
 //! Decides from the headings what each column of a list means.
 
-use std::fmt;
-
+use aegis_language::{Text, ToText, t};
 use aegis_spreadsheets::SheetRow;
 use serde::Serialize;
 
@@ -66,18 +65,18 @@ impl Meaning {
     }
 }
 
-impl fmt::Display for Meaning {
-    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
-        formatter.write_str(match self {
-            Self::Name => "name",
-            Self::FirstName => "first name",
-            Self::MiddleName => "middle name",
-            Self::LastName => "last name",
-            Self::Mail => "mail address",
-            Self::Id => "id",
-            Self::Weight => "voting weight",
-            Self::Other => "not used",
-        })
+impl ToText for Meaning {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::Name => t!("registrar-column-name"),
+            Self::FirstName => t!("registrar-column-first-name"),
+            Self::MiddleName => t!("registrar-column-middle-name"),
+            Self::LastName => t!("registrar-column-last-name"),
+            Self::Mail => t!("registrar-column-mail"),
+            Self::Id => t!("registrar-column-id"),
+            Self::Weight => t!("registrar-column-weight"),
+            Self::Other => t!("registrar-column-other"),
+        }
     }
 }
 

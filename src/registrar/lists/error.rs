@@ -1,7 +1,8 @@
 //! The limits of a list, and the reasons why a list or one of its rows is refused.
 
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{AgentId, WEIGHT_MAX};
-use aegis_spreadsheets::SheetError;
+use aegis_spreadsheets::{SheetError, SheetFault};
 use serde::{Serialize, Serializer};
 
 /// The size of the largest list.
@@ -14,30 +15,72 @@ pub(super) const NAME_CHARS_MAX: usize = 200;
 
 /// Nobody in a list can be invited.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_text())]
 pub enum UnreadableList {
     #[error(transparent)]
     File(#[from] SheetError),
-    #[error("this is {0}, not a table; export the list as CSV or .xlsx")]
-    NotATable(&'static str),
-    #[error("the list names nobody")]
+    Markup,
+    Json,
+    AddressBook,
     Empty,
-    #[error("the list has more than 100,000 rows; split it")]
     TooManyRows,
-    #[error("line {line}: the list has more than {COLUMNS_MAX} columns")]
-    TooManyColumns { line: u64 },
-    #[error(
-        "line {line}: it is not clear which column has the names; give it the heading \"Name\", or use two columns \
-         \"First name\" and \"Last name\""
-    )]
-    NoNameColumn { line: u64 },
-    #[error(
-        "the sheet \"{sheet}\" has no heading like \"Name\"; add one, or move the sheet with the members to the front"
-    )]
-    SheetWithoutHeadings { sheet: String },
-    #[error(
-        "line {line}: two columns have a heading like \"{heading}\"; rename or remove one of them"
-    )]
-    RepeatedColumn { line: u64, heading: String },
+    TooManyColumns {
+        line: u64,
+    },
+    NoNameColumn {
+        line: u64,
+    },
+    SheetWithoutHeadings {
+        sheet: String,
+    },
+    RepeatedColumn {
+        line: u64,
+        heading: String,
+    },
+}
+
+impl ToText for UnreadableList {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::File(error) => unreadable_file(error),
+            Self::Markup => t!("registrar-list-is-markup"),
+            Self::Json => t!("registrar-list-is-json"),
+            Self::AddressBook => t!("registrar-list-is-vcard"),
+            Self::Empty => t!("registrar-list-names-nobody"),
+            Self::TooManyRows => t!("registrar-list-more-than", max = ROWS_MAX).figures(),
+            Self::TooManyColumns { line } => {
+                t!("registrar-line-list-more", max = COLUMNS_MAX, line)
+            }
+            Self::NoNameColumn { line } => t!("registrar-line-not-clear", line),
+            Self::SheetWithoutHeadings { sheet } => t!("registrar-sheet-no-heading", sheet),
+            Self::RepeatedColumn { line, heading } => {
+                t!("registrar-line-two-columns", line, heading)
+            }
+        }
+    }
+}
+
+/// English keeps the words of the error, which also say what kind of file it is.
+fn unreadable_file(error: &SheetError) -> Text {
+    let reason = match &error.fault {
+        SheetFault::Foreign(_) => t!("registrar-kind-file-cannot"),
+        SheetFault::TooLarge { bytes_max } => {
+            t!("registrar-file-larger-than", size = bytes_max >> 20)
+        }
+        SheetFault::UnpacksTooLarge { bytes_max } => {
+            t!("registrar-workbook-too-large", size = bytes_max >> 20)
+        }
+        SheetFault::DamagedWorkbook { .. } => t!("registrar-workbook-damaged-open"),
+        SheetFault::Undecodable { encoding } => t!("registrar-text-not-valid", encoding),
+        SheetFault::Quotation => t!("registrar-quotation-mark-missing"),
+        // Only the command line can name an encoding.
+        SheetFault::UnknownEncoding { .. } => return Text::untranslated(error),
+    };
+    let translated = match error.line {
+        Some(line) => t!("registrar-fault-in-line", line, reason),
+        None => reason,
+    };
+    Text::english_or(error, translated)
 }
 
 /// A row for which nobody is invited.
@@ -49,57 +92,49 @@ pub struct RefusedRow {
 
 /// Each message says why a row is doubtful, and what the user can do.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error("{}", self.to_text())]
 pub enum RowFault {
-    #[error("the name is missing")]
     NoName,
-    #[error(
-        "\"{0}\" looks like a title, a total or a note; remove the row, or add a mail address or an id if it is a member"
-    )]
     NotAPerson(String),
-    #[error(
-        "\"{0}\" looks like a title or a heading; remove the row, or give the list the heading \"Name\""
-    )]
     MayBeHeading(String),
-    #[error("\"{0}\" is not a single name; check that the row fits the headings")]
     NotAName(String),
-    #[error("the name \"{0}\" has damaged letters; correct it, or save the list as .xlsx")]
     Garbled(String),
-    #[error("the name is longer than {NAME_CHARS_MAX} characters")]
     LongName,
-    #[error("a cell is too long for a name, a mail address, an id or a weight")]
     LongCell,
-    #[error(
-        "the row has more cells than there are headings; put quotation marks around a text that contains the \
-         separator"
-    )]
     ExtraCells,
-    #[error("the mail address is in the wrong column; check that the row fits the headings")]
     Misaligned,
-    #[error("the row is above the headings; move it below them, or remove it")]
     AboveHeadings,
-    #[error(
-        "\"{0}\" is not a valid id; use letters from A to Z, digits, dots and hyphens, or leave the cell empty"
-    )]
     Id(String),
-    #[error(
-        "the weight \"{0}\" is not a whole number from 1 to {WEIGHT_MAX}, without a dot or a comma"
-    )]
     Weight(String),
-    #[error("only an owner can give somebody a weight other than 1")]
     WeightNotAllowed,
-    #[error("line {0} has the same id")]
     RepeatedId(u64),
-    #[error(
-        "line {0} seems to be the same person; if they are two, add something to a name that tells them apart"
-    )]
     RepeatedPerson(u64),
-    #[error("the id belongs to \"{0}\"; correct the id or the name")]
     IdOfAnother(String),
-    #[error(
-        "this may be \"{name}\", who was invited before; if so, remove the row or put {id} into a column \"id\"; \
-         if not, list both people, with names that tell them apart"
-    )]
     MayBeKnown { name: String, id: AgentId },
+}
+
+impl ToText for RowFault {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::NoName => t!("registrar-name-missing"),
+            Self::NotAPerson(cell) => t!("registrar-looks-like-title", cell),
+            Self::MayBeHeading(cell) => t!("registrar-looks-like-title-heading", cell),
+            Self::NotAName(cell) => t!("registrar-not-single-name", cell),
+            Self::Garbled(name) => t!("registrar-name-damaged-letters", name),
+            Self::LongName => t!("registrar-name-longer-than", max = NAME_CHARS_MAX),
+            Self::LongCell => t!("registrar-cell-too-long"),
+            Self::ExtraCells => t!("registrar-row-more-cells"),
+            Self::Misaligned => t!("registrar-mail-address-wrong"),
+            Self::AboveHeadings => t!("registrar-row-above-headings"),
+            Self::Id(cell) => t!("registrar-not-valid-id", cell),
+            Self::Weight(cell) => t!("registrar-weight-not-whole", max = WEIGHT_MAX, cell),
+            Self::WeightNotAllowed => t!("registrar-only-owner-can"),
+            Self::RepeatedId(line) => t!("registrar-line-same-id", line),
+            Self::RepeatedPerson(line) => t!("registrar-line-seems-same", line),
+            Self::IdOfAnother(name) => t!("registrar-id-belongs-correct", name),
+            Self::MayBeKnown { name, id } => t!("registrar-may-who-invited", name, id),
+        }
+    }
 }
 
 impl Serialize for RowFault {

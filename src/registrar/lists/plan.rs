@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, HashMap, HashSet};
 
 use aegis_answers::agents::Agent;
 use aegis_crypto::Digest;
+use aegis_language::t;
 use aegis_ledger::{AgentId, SpaceId, Standing};
 use aegis_spreadsheets::CsvWriter;
 use serde::Serialize;
@@ -155,8 +156,8 @@ impl MemberList {
             .iter()
             .any(|row| is_member(row) && row.person.weight.is_some())
         {
-            let note = "The list does not change the weights of people who have joined.";
-            self.understood.notes.push(note.to_owned());
+            let note = t!("registrar-list-does-not");
+            self.understood.notes.push(note);
         }
         self.refused.sort_by_key(|row| row.line);
         ListPlan {
@@ -172,8 +173,8 @@ impl MemberList {
         let is_new = |id: &mut AgentId| in_space(id, space).is_none_or(|id| !known.contains(&id));
         let ids = self.people.iter_mut().map(|person| &mut person.id);
         if ids.filter_map(|id| id.take_if(is_new)).count() > 0 {
-            let note = "New people get generated ids, not those in the list.";
-            self.understood.notes.push(note.to_owned());
+            let note = t!("registrar-new-people-get");
+            self.understood.notes.push(note);
         }
     }
 }

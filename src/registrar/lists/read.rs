@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use aegis_language::{Text, t};
 use aegis_spreadsheets::{DecodedFile, FileOrigin, SheetRow};
 use serde::Serialize;
 
@@ -27,11 +28,11 @@ pub struct MemberList {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Understood {
     /// The kind of file, like "a table with semicolons, in UTF-8".
-    pub format: String,
+    pub format: Text,
     /// The columns that are not empty.
     pub columns: Vec<ListColumn>,
     /// Whole sentences about choices that may have been wrong.
-    pub notes: Vec<String>,
+    pub notes: Vec<Text>,
 }
 
 /// Collects the people of a list, row by row.
@@ -57,8 +58,8 @@ impl MemberList {
     /// Reads CSV, an Excel workbook, or a name on each line. `encoding` is the label that the user gave, if any.
     pub fn read(bytes: Vec<u8>, encoding: Option<&str>) -> Result<Self, UnreadableList> {
         let file = DecodedFile::read(bytes, encoding, BYTES_MAX)?;
-        if let Some(kind) = other_format(file.text()) {
-            return Err(UnreadableList::NotATable(kind));
+        if let Some(error) = other_format(file.text()) {
+            return Err(error);
         }
         let layout = ListLayout::find(&file)?;
         let mut reader = ListReader::new(&layout, file.origin());
@@ -77,15 +78,15 @@ impl MemberList {
     }
 }
 
-fn other_format(text: &str) -> Option<&'static str> {
+fn other_format(text: &str) -> Option<UnreadableList> {
     let start = text.trim_start();
     let after_bracket = start.strip_prefix('[').map(str::trim_start);
     if start.starts_with('<') {
-        Some("a web page or XML")
+        Some(UnreadableList::Markup)
     } else if start.starts_with('{') || after_bracket.is_some_and(|it| it.starts_with(['{', '"'])) {
-        Some("JSON")
+        Some(UnreadableList::Json)
     } else if start.starts_with("BEGIN:VCARD") {
-        Some("an address book (vCard)")
+        Some(UnreadableList::AddressBook)
     } else {
         None
     }
@@ -222,42 +223,62 @@ impl<'l> ListReader<'l> {
 
     fn finish(mut self, origin: &FileOrigin) -> MemberList {
         let namesakes = self.refuse_repeated();
-        let mut notes = origin.remarks();
+        let mut notes = notes_on(origin);
         let accented = self.people.iter().find(|person| !person.name.is_ascii());
         if let Some(ListedPerson { line, name, .. }) = accented.filter(|_| self.is_encoding_guessed)
         {
-            notes.push(format!("Check that line {line} has the name \"{name}\"."));
+            notes.push(t!("registrar-check-line-name", line, name));
         }
         if self.layout.heading_rows.is_empty() {
-            notes
-                .push("The list has no headings, so its first row is read as a person.".to_owned());
+            notes.push(t!("registrar-list-no-headings"));
         }
         let two_headings = match self.layout.headings() {
             [upper, lower] => vec![upper.line(), lower.line()],
             _ => Vec::new(),
         };
         for (numbers, note) in [
-            (&two_headings, "Two rows were read as headings"),
-            (&self.skipped, "Titles and repeated headings were skipped"),
+            (
+                &two_headings,
+                t!(
+                    "registrar-two-rows-read-headings",
+                    lines = lines(&two_headings)
+                ),
+            ),
+            (
+                &self.skipped,
+                t!(
+                    "registrar-titles-repeated-headings-skipped",
+                    lines = lines(&self.skipped)
+                ),
+            ),
             (
                 &self.with_partial_name,
-                "The first or the last name is missing",
+                t!(
+                    "registrar-first-last-name-missing",
+                    lines = lines(&self.with_partial_name)
+                ),
             ),
             (
                 &self.without_address,
-                "The mail address is missing or not valid",
+                t!(
+                    "registrar-mail-address-missing",
+                    lines = lines(&self.without_address)
+                ),
             ),
             (
                 &self.without_weight,
-                "The weight is missing, and is taken as 1",
+                t!(
+                    "registrar-weight-missing-taken",
+                    lines = lines(&self.without_weight)
+                ),
             ),
             (
                 &namesakes,
-                "Rows with the same name are taken as different people",
+                t!("registrar-rows-same-name", lines = lines(&namesakes)),
             ),
         ] {
             if !numbers.is_empty() {
-                notes.push(format!("{note}: {}.", lines(numbers)));
+                notes.push(note);
             }
         }
         notes.extend(self.unused_columns());
@@ -309,7 +330,7 @@ impl<'l> ListReader<'l> {
     }
 
     /// Points out columns that the user may expect to be used.
-    fn unused_columns(&self) -> Vec<String> {
+    fn unused_columns(&self) -> Vec<Text> {
         let columns = &self.layout.columns;
         let lacks = |meaning| columns.iter().all(|column| column.meaning != meaning);
         let first = self.people.first().into_iter();
@@ -317,33 +338,53 @@ impl<'l> ListReader<'l> {
         let others = others.filter(|(column, _)| column.meaning == Meaning::Other);
         let notes = others.filter_map(|(ListColumn { heading, kind, .. }, cell)| {
             if lacks(Meaning::Weight) && *kind == Some(HeadingKind::Shares) {
-                return Some(format!(
-                    "Everybody gets one vote. To weight votes by \"{heading}\", rename that column to \"Weight\"."
-                ));
+                return Some(t!("registrar-everybody-gets-one", heading));
             }
-            (lacks(Meaning::Mail) && address(cell).is_some()).then(|| {
-                format!(
-                    "The addresses under \"{heading}\" are not used. If they are the members' own, rename that \
-                     column to \"Email\"."
-                )
-            })
+            (lacks(Meaning::Mail) && address(cell).is_some())
+                .then(|| t!("registrar-addresses-under-not", heading))
         });
         notes.collect()
     }
 }
 
-fn format_of(origin: &FileOrigin, separator: Option<char>) -> String {
+/// Says the same as [`FileOrigin::remarks`], in any language.
+fn notes_on(origin: &FileOrigin) -> Vec<Text> {
+    match origin {
+        FileOrigin::Text {
+            is_guessed: false, ..
+        } => Vec::new(),
+        FileOrigin::Text { encoding, .. } => vec![t!("registrar-file-does-not", encoding)],
+        FileOrigin::Workbook(sheet) => {
+            let later = sheet
+                .later_sheets
+                .iter()
+                .map(|name| t!("registrar-sheet-name", name));
+            let later = Text::series(later);
+            let unread = (!later.is_empty())
+                .then(|| t!("registrar-only-sheet-read-not", name = sheet.name, later));
+            let hidden = sheet
+                .has_hidden_rows
+                .then(|| t!("registrar-workbook-hidden-filtered"));
+            unread.into_iter().chain(hidden).collect()
+        }
+    }
+}
+
+fn format_of(origin: &FileOrigin, separator: Option<char>) -> Text {
     let encoding = match origin {
         FileOrigin::Workbook(sheet) => {
-            return format!("an Excel workbook, sheet \"{}\"", quoted(&sheet.name));
+            return t!("registrar-format-workbook", name = quoted(&sheet.name));
         }
         FileOrigin::Text { encoding, .. } => encoding,
     };
     match separator {
-        None => format!("a name on each line, in {encoding}"),
-        Some(',') => format!("a table with commas, in {encoding}"),
-        Some(';') => format!("a table with semicolons, in {encoding}"),
-        Some('\t') => format!("a table with tabs, in {encoding}"),
-        Some(other) => format!("a table with {other:?} between cells, in {encoding}"),
+        None => t!("registrar-format-names", encoding),
+        Some(',') => t!("registrar-format-commas", encoding),
+        Some(';') => t!("registrar-format-semicolons", encoding),
+        Some('\t') => t!("registrar-format-tabs", encoding),
+        Some(other) => {
+            let sign = format!("{other:?}");
+            t!("registrar-format-other", sign, encoding)
+        }
     }
 }

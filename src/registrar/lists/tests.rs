@@ -235,7 +235,11 @@ fn a_workbook_is_read_unless_its_first_sheet_may_be_the_wrong_one() {
         people,
         [(4, "Jürgen Müller", Some(3)), (5, "王 美", Some(1))]
     );
-    assert!(members.understood.notes[0].contains("hidden or filtered rows"));
+    assert!(
+        members.understood.notes[0]
+            .to_string()
+            .contains("hidden or filtered rows")
+    );
     let other = include_bytes!("../../../tests/data/ballots.xlsx");
     let error = MemberList::read(other.into(), None).unwrap_err();
     let sheet = "Ballots".to_owned();
@@ -257,7 +261,11 @@ fn shares_are_not_weights_and_managers_give_none() {
     for heading in ["Shares", "Weight (kg)"] {
         let shares = plan(format!("Name,{heading}\nAnn,3\n"));
         assert_eq!(shares.rows[0].person.weight, None);
-        assert!(shares.understood.notes[0].starts_with("Everybody gets one vote."));
+        assert!(
+            shares.understood.notes[0]
+                .to_string()
+                .starts_with("Everybody gets one vote.")
+        );
     }
     let rules = PlanRules {
         allows_weights: false,

@@ -1,5 +1,6 @@
 //! Cleans and compares the texts in a list's cells.
 
+use aegis_language::{Text, ToText, t};
 use unicode_normalization::UnicodeNormalization as _;
 
 /// The longest quotation of a cell in a message, in characters.
@@ -95,16 +96,11 @@ pub(super) fn named_address(cell: &str) -> Option<(&str, &str)> {
 }
 
 /// Names some lines, like `lines 3, 4 and 9`.
-pub(super) fn lines(numbers: &[u64]) -> String {
+pub(super) fn lines(numbers: &[u64]) -> Text {
     const NAMED_MAX: usize = 8;
-    let named = numbers.iter().take(NAMED_MAX);
-    let mut named: Vec<_> = named.map(u64::to_string).collect();
-    if numbers.len() > NAMED_MAX {
-        named.push(format!("{} more", numbers.len() - NAMED_MAX));
-    }
-    let last = named.pop().unwrap_or_default();
-    match named.is_empty() {
-        true => format!("line {last}"),
-        false => format!("lines {} and {last}", named.join(", ")),
-    }
+    let named = numbers.iter().take(NAMED_MAX).map(ToText::to_text);
+    let count = numbers.len().saturating_sub(NAMED_MAX);
+    let more = (count > 0).then(|| t!("registrar-more-lines", count));
+    let lines = Text::list(named.chain(more));
+    t!("registrar-lines", count = numbers.len(), lines)
 }

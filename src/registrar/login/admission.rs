@@ -1,5 +1,6 @@
 //! The rules that decide who may join after logging in.
 
+use aegis_language::{Text, t};
 use serde_json::{Map, Value};
 
 const GOOGLE: &str = "accounts.google.com";
@@ -100,21 +101,18 @@ impl Claims {
     }
 
     /// A label by which the person recognises the account, such as its email address.
-    fn account(&self) -> String {
+    fn account(&self) -> Text {
         let names = [self.text("email"), self.text("preferred_username")];
         let account = names.into_iter().flatten().next().map(str::to_owned);
         let account = account.or_else(|| self.name());
-        account.unwrap_or_else(|| "a person without a name".to_owned())
+        account.map_or_else(|| t!("registrar-person-without-name"), Text::verbatim)
     }
 }
 
 /// The person logged in, but the rules do not let them join.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("you are logged in as {account}, but {reason}")]
-pub(crate) struct NotAdmitted {
-    account: String,
-    reason: String,
-}
+#[error("{0}")]
+pub(crate) struct NotAdmitted(pub(super) Text);
 
 /// The host of an issuer, and the first part of its path.
 fn parts(issuer: &str) -> (&str, &str) {
@@ -168,21 +166,22 @@ impl JoinRules {
 
     /// Checks the rules for a person who has logged in at `issuer`.
     pub(crate) fn admit(&self, issuer: &str, claims: &Claims) -> Result<(), NotAdmitted> {
+        let account = claims.account();
         let reason = if self.needs_email() && !self.has_address(issuer, claims) {
-            let who: Vec<_> = self.domains.iter().chain(&self.emails).cloned().collect();
-            let who = who.join(", ");
-            format!("only {who} may join, with a verified email address")
+            let who = Text::series(self.domains.iter().chain(&self.emails));
+            t!("registrar-not-admitted-address", account, who)
         } else if !self.tenants.is_empty() && !self.has_tenant(claims) {
-            "only people of another organisation may join".to_owned()
+            t!("registrar-not-admitted-organisation", account)
         } else if self.needs_groups() && !self.has_group(claims) {
-            format!("only members of {} may join", self.groups.join(", "))
+            t!(
+                "registrar-not-admitted-group",
+                groups = Text::series(&self.groups),
+                account
+            )
         } else {
             return Ok(());
         };
-        Err(NotAdmitted {
-            account: claims.account(),
-            reason,
-        })
+        Err(NotAdmitted(reason))
     }
 
     fn has_address(&self, issuer: &str, claims: &Claims) -> bool {

@@ -1,22 +1,23 @@
 //! The registrar's web pages. They run no scripts, and each page says what to do next.
 
 use aegis_crypto::Digest;
-use aegis_explain::sentence;
-use axum::response::{Html, IntoResponse, Response};
+use aegis_language::{Language, Text, ToText, t};
+use aegis_mailing::ALLOW_PATH;
+use axum::Extension;
+use axum::response::{IntoResponse, Response};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use http::{HeaderName, StatusCode, header};
+use http::{HeaderName, StatusCode, Uri, header};
 
 use crate::login::LoginError;
 use crate::login::provider::ProviderError;
 
-/// A link to log in.
-pub(crate) const LOG_IN: &str = "<p><a href=\"login\">Log in</a></p>";
-/// A link to log in with another account.
-const LOG_IN_AGAIN: &str = "<p><a href=\"login?again\">Log in with another account</a></p>";
-const START: &str = "<p><a href=\"./\">Back to the start</a></p>";
-const STYLE: &str = "body{font:1.1rem/1.5 system-ui,sans-serif;max-width:40rem;margin:2rem auto;padding:0 1rem}\
-                     h1{line-height:1.2}button{font:inherit;padding:.6rem 1.2rem}pre{overflow-x:auto}";
+/// The path to which the provider sends a browser back.
+pub(crate) const CALLBACK_PATH: &str = "/callback";
+const STYLE: &str = "body{font:1.1rem/1.5 system-ui,sans-serif;max-width:40rem;margin:2rem auto;padding:0 1rem;\
+                     overflow-wrap:anywhere}\
+                     h1{line-height:1.2}button{font:inherit;padding:.6rem 1.2rem}pre{overflow-x:auto;direction:ltr}\
+                     footer{margin-top:3rem}";
 
 /// Escapes a text for HTML.
 pub(crate) fn escaped(text: &str) -> String {
@@ -34,69 +35,151 @@ pub(crate) fn escaped(text: &str) -> String {
     escaped
 }
 
-pub(crate) fn page(status: StatusCode, body: &str) -> Response {
-    titled_page(status, "Take part", body)
+pub(crate) fn paragraph(text: Text) -> Text {
+    text.within("p", &[])
 }
 
-/// Builds a page that browsers do not cache.
-pub(crate) fn titled_page(status: StatusCode, title: &str, body: &str) -> Response {
-    let name = HeaderName::from_static;
-    let style_hash = STANDARD.encode(Digest::of(STYLE));
-    let policy =
-        format!("default-src 'none'; style-src 'sha256-{style_hash}'; frame-ancestors 'none'");
-    let headers = [
-        (header::CACHE_CONTROL, "no-store"),
-        (name("referrer-policy"), "no-referrer"),
-        (name("x-content-type-options"), "nosniff"),
-        (name("content-security-policy"), policy.as_str()),
-    ];
-    let page = format!(
-        "<!doctype html>\n<html lang=\"en\">\n\
-         <meta name=\"viewport\" content=\"width=device-width\">\n\
-         <title>{title}</title>\n<style>{STYLE}</style>\n{body}\n</html>\n"
-    );
-    (status, headers, Html(page)).into_response()
+/// A paragraph that is one link.
+pub(crate) fn link(words: Text, address: &str) -> Text {
+    paragraph(words.within("a", &[("href", address)]))
+}
+
+pub(crate) fn log_in() -> Text {
+    link(t!("registrar-log-in"), "login")
+}
+
+/// A page that browsers do not cache.
+#[derive(Clone)]
+pub(crate) struct RegistrarPage {
+    title: Text,
+    body: Text,
+    /// A command for a terminal, as HTML. It ends the page.
+    command: Option<String>,
+}
+
+impl RegistrarPage {
+    pub(crate) fn new(paragraphs: impl IntoIterator<Item: ToText>) -> Self {
+        Self::titled(t!("registrar-title"), Text::joined(paragraphs, "\n"))
+    }
+
+    pub(crate) const fn titled(title: Text, body: Text) -> Self {
+        Self {
+            title,
+            body,
+            command: None,
+        }
+    }
+
+    pub(crate) fn with_command(self, html: String) -> Self {
+        Self {
+            command: Some(html),
+            ..self
+        }
+    }
+
+    /// `uri` is the address at which the page was requested.
+    pub(crate) fn html(&self, language: Language, uri: &Uri) -> String {
+        let (tag, direction) = (language.tag(), language.direction());
+        let [title, body, footer] = [&self.title.plain(), &self.body, &footer(language, uri)]
+            .map(|text| text.to_html(language));
+        let command = self.command.as_ref();
+        let command = command.map_or_else(String::new, |command| format!("<pre>{command}</pre>\n"));
+        format!(
+            "<!doctype html>\n<html lang=\"{tag}\" dir=\"{direction}\">\n\
+             <meta name=\"viewport\" content=\"width=device-width\">\n\
+             <title>{title}</title>\n<style>{STYLE}</style>\n{body}\n{command}{footer}\n</html>\n"
+        )
+    }
+}
+
+/// Lists the languages, and says if a model has translated the page.
+fn footer(language: Language, uri: &Uri) -> Text {
+    let is_allowing = uri
+        .path()
+        .starts_with(ALLOW_PATH.trim_end_matches("{token}"));
+    // A link cannot repeat a login or a form, so it leads to the start page.
+    let address = |other: Language| match uri.path() {
+        CALLBACK_PATH => format!("./{}", other.address("")),
+        _ if is_allowing => format!("../../{}", other.address("")),
+        _ => other.address(uri.query().unwrap_or_default()),
+    };
+    let choices = Language::all().map(|other| {
+        let (address, current) = (address(other), (other == language).to_string());
+        let attributes = [
+            ("href", &*address),
+            ("lang", other.tag()),
+            ("rel", "nofollow"),
+            ("aria-current", &current),
+        ];
+        Text::verbatim(other.name()).within("a", &attributes)
+    });
+    let label = t!("languages-language").in_language(language);
+    let choices = Text::joined(choices, " · ").within("nav", &[("aria-label", &label)]);
+    let note = t!("page-translated-by-model").link(address(Language::ENGLISH));
+    let note = language.is_model_translated().then(|| paragraph(note));
+    Text::joined([Some(choices), note], "\n").within("footer", &[])
+}
+
+/// [`answer_in_language`](crate::languages::answer_in_language) writes the body.
+impl IntoResponse for RegistrarPage {
+    fn into_response(self) -> Response {
+        let name = HeaderName::from_static;
+        let style_hash = STANDARD.encode(Digest::of(STYLE));
+        let policy =
+            format!("default-src 'none'; style-src 'sha256-{style_hash}'; frame-ancestors 'none'");
+        let headers = [
+            (header::CONTENT_TYPE, "text/html; charset=utf-8"),
+            (header::CACHE_CONTROL, "no-store"),
+            (name("referrer-policy"), "no-referrer"),
+            (name("x-content-type-options"), "nosniff"),
+            (name("content-security-policy"), policy.as_str()),
+        ];
+        (headers, Extension(self)).into_response()
+    }
 }
 
 #[derive(Debug)]
 pub(crate) struct ErrorPage {
     status: StatusCode,
-    reason: String,
-    way_on: &'static str,
+    body: Text,
 }
 
 impl ErrorPage {
-    pub(crate) fn new(status: StatusCode, reason: impl ToString, way_on: &'static str) -> Self {
-        Self {
-            status,
-            reason: reason.to_string(),
-            way_on,
-        }
+    pub(crate) fn new(status: StatusCode, reason: Text, way_on: Option<Text>) -> Self {
+        let body = Text::joined([Some(paragraph(reason.sentence())), way_on], "\n");
+        Self { status, body }
     }
 
     pub(crate) fn not_found() -> Self {
-        Self::new(StatusCode::NOT_FOUND, "There is no such page.", START)
+        let start = link(t!("registrar-back-start"), "./");
+        Self::new(
+            StatusCode::NOT_FOUND,
+            t!("registrar-there-no-such-page"),
+            Some(start),
+        )
     }
 }
 
 impl IntoResponse for ErrorPage {
     fn into_response(self) -> Response {
-        let reason = escaped(&sentence(&self.reason));
-        page(self.status, &format!("<p>{reason}</p>\n{}", self.way_on))
+        (self.status, RegistrarPage::new([self.body])).into_response()
     }
 }
 
 impl From<LoginError> for ErrorPage {
     fn from(error: LoginError) -> Self {
         let (status, way_on) = match &error {
-            LoginError::TooMany => (StatusCode::SERVICE_UNAVAILABLE, LOG_IN),
+            LoginError::TooMany => (StatusCode::SERVICE_UNAVAILABLE, log_in()),
             LoginError::Provider(ProviderError::Away { .. } | ProviderError::Unfit(_)) => {
-                (StatusCode::BAD_GATEWAY, LOG_IN)
+                (StatusCode::BAD_GATEWAY, log_in())
             }
-            LoginError::NoSuchLogin | LoginError::Refused(_) => (StatusCode::FORBIDDEN, LOG_IN),
-            LoginError::NotAdmitted(_) => (StatusCode::FORBIDDEN, LOG_IN_AGAIN),
+            LoginError::NoSuchLogin | LoginError::Refused(_) => (StatusCode::FORBIDDEN, log_in()),
+            LoginError::NotAdmitted(_) => (
+                StatusCode::FORBIDDEN,
+                link(t!("registrar-log-another-account"), "login?again"),
+            ),
         };
-        Self::new(status, error, way_on)
+        Self::new(status, error.to_text(), Some(way_on))
     }
 }
 
@@ -113,8 +196,12 @@ mod tests {
     }
 
     #[test]
-    fn an_error_is_shown_as_a_sentence() {
-        assert_eq!(sentence("it is late"), "It is late.");
-        assert_eq!(sentence("Try again!"), "Try again!");
+    fn an_error_is_shown_as_a_sentence_in_the_language_of_the_reader() {
+        let page = RegistrarPage::new([ErrorPage::from(LoginError::TooMany).body]);
+        let uri = Uri::from_static("/login?again");
+        let [english, other] = [Language::ENGLISH, Language::PSEUDO].map(|it| page.html(it, &uri));
+        assert!(english.contains("<p>Too many people") && english.contains("minutes.</p>"));
+        assert!(other.contains("<html lang=\"en-XA\" dir=\"ltr\">") && !other.contains("people"));
+        assert!(other.contains("href=\"?again&#38;language=en\""), "{other}");
     }
 }

@@ -5,19 +5,19 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use aegis_client::others::with_causes;
+use aegis_language::{Language, Text, ToText, t};
 use aegis_mailing::{ALLOW_PATH, CONFIRM_PATH, MailAddress, UNSUBSCRIBE_PATH};
 use axum::body::{Body, to_bytes};
 use axum::extract::{Path, State};
-use axum::response::{Redirect, Response};
+use axum::response::Redirect;
 use axum::routing::{get, post};
-use axum::{Json, Router};
+use axum::{Extension, Json, Router};
 use http::StatusCode;
 use serde::{Deserialize, Serialize};
 use tokio::time::timeout;
 
 use crate::invitation::Invitation;
-use crate::login::pages::{ErrorPage, escaped, titled_page};
+use crate::login::pages::{ErrorPage, RegistrarPage, paragraph};
 use crate::refusal::{JoinRefusal, refusal};
 use crate::server::RegistrarServer;
 use crate::server::mail_desk::{MailError, MailQueuing};
@@ -68,15 +68,16 @@ struct MailSettings {
 
 async fn settings(
     State(registrar): State<Arc<RegistrarServer>>,
+    Extension(language): Extension<Language>,
     Signed { member, body }: Signed<MailRequest>,
 ) -> Result<Json<MailSettings>, JoinRefusal> {
     let (desk, member) = (&registrar.mail, &member.agent_id);
     let now = Invitation::until(Duration::ZERO);
     let mut mail = None;
     match body.command {
-        MailCommand::Show => {}
-        MailCommand::Enter(address) => mail = desk.enter(member, &address, now)?,
-        MailCommand::Confirm(token) => drop(desk.confirm(&token, Some(member), now)?),
+        MailCommand::Show => desk.set_language(member, language)?,
+        MailCommand::Enter(address) => mail = desk.enter(member, &address, language, now)?,
+        MailCommand::Confirm(token) => drop(desk.confirm(&token, Some(member), language, now)?),
         MailCommand::Remove => desk.remove(member)?,
     }
     let space = desk.folder.space_of(member);
@@ -111,42 +112,50 @@ struct ConfirmedAddress {
 /// Confirms an address in a browser without a key, such as that of a mail program.
 async fn confirm(
     State(registrar): State<Arc<RegistrarServer>>,
+    Extension(language): Extension<Language>,
     Json(body): Json<MailConfirmation>,
 ) -> Result<Json<ConfirmedAddress>, JoinRefusal> {
     let now = Invitation::until(Duration::ZERO);
-    let address = registrar.mail.confirm(&body.token, None, now)?;
+    let address = registrar.mail.confirm(&body.token, None, language, now)?;
     Ok(Json(ConfirmedAddress { address }))
 }
 
-fn mail_page(heading: &str, body: &str) -> Response {
-    let body = format!("<main>\n<h1>{heading}</h1>\n{body}\n</main>");
-    titled_page(StatusCode::OK, heading, &body)
+fn mail_page(heading: Text, body: Text) -> RegistrarPage {
+    let body = Text::joined([heading.clone().within("h1", &[]), body], "\n");
+    RegistrarPage::titled(heading, body.within("main", &[]))
+}
+
+fn form(explanation: Text, button: Text, attributes: &[(&'static str, &str)]) -> Text {
+    let parts = [explanation, button.within("button", &[])].map(paragraph);
+    Text::joined(parts, "\n").within("form", attributes)
 }
 
 /// The form that ends the block of a mailbox. Its address is relative, since a proxy may add a prefix to all paths.
-fn allow_form(token: &str) -> String {
-    let action = escaped(&ALLOW_PATH.replace("{token}", token));
-    format!(
-        "<form method=\"post\" action=\"../..{action}\">\n\
-         <p>This address gets no further invitation or request to confirm it, unless you allow that.</p>\n\
-         <p><button>Allow mail again</button></p>\n</form>"
+fn allow_form(token: &str) -> Text {
+    let action = format!("../..{}", ALLOW_PATH.replace("{token}", token));
+    form(
+        t!("registrar-address-gets-no"),
+        t!("registrar-allow-mail-again"),
+        &[("method", "post"), ("action", &action)],
     )
 }
 
 async fn ask_to_unsubscribe(
     State(registrar): State<Arc<RegistrarServer>>,
     Path(token): Path<String>,
-) -> Result<Response, ErrorPage> {
+) -> Result<RegistrarPage, ErrorPage> {
     let (_, mailbox) = registrar.mail.subscriber(&token)?;
     let is_blocked = registrar.mail.folder.is_blocked(mailbox);
     let allow = is_blocked
         .map_err(MailError::from)?
         .then(|| allow_form(&token));
-    let question = "<form method=\"post\">\n\
-                    <p>You will get no more mail about votes, and no warning if somebody asks for a key in your name. \
-                    You can still vote.</p>\n<p><button>Unsubscribe</button></p>\n</form>\n";
-    let body = question.to_owned() + &allow.unwrap_or_default();
-    Ok(mail_page("Stop these mails?", &body))
+    let question = form(
+        t!("registrar-you-will-get"),
+        t!("registrar-unsubscribe"),
+        &[("method", "post")],
+    );
+    let body = Text::joined([Some(question), allow], "\n");
+    Ok(mail_page(t!("registrar-stop-these-mails"), body))
 }
 
 /// Receives a form whose fields do not matter. A proxy that is still sending it would otherwise lose the answer.
@@ -154,8 +163,8 @@ async fn skip_form(body: Body) -> Result<(), ErrorPage> {
     match timeout(FORM_TIMEOUT, to_bytes(body, FORM_BYTES_MAX)).await {
         Ok(Ok(_)) => Ok(()),
         _ => {
-            let reason = "the form is too large, or did not arrive in time";
-            Err(ErrorPage::new(StatusCode::BAD_REQUEST, reason, ""))
+            let reason = t!("registrar-form-too-large");
+            Err(ErrorPage::new(StatusCode::BAD_REQUEST, reason, None))
         }
     }
 }
@@ -165,26 +174,28 @@ async fn unsubscribe(
     State(registrar): State<Arc<RegistrarServer>>,
     Path(token): Path<String>,
     form: Body,
-) -> Result<Response, ErrorPage> {
+) -> Result<RegistrarPage, ErrorPage> {
     skip_form(form).await?;
     let (member, mailbox) = registrar.mail.subscriber(&token)?;
     registrar.mail.unsubscribe(&member, mailbox)?;
-    Ok(mail_page("You are unsubscribed", &allow_form(&token)))
+    Ok(mail_page(
+        t!("registrar-you-unsubscribed"),
+        allow_form(&token),
+    ))
 }
 
 async fn allow(
     State(registrar): State<Arc<RegistrarServer>>,
     Path(token): Path<String>,
     form: Body,
-) -> Result<Response, ErrorPage> {
+) -> Result<RegistrarPage, ErrorPage> {
     skip_form(form).await?;
     let (_, mailbox) = registrar.mail.subscriber(&token)?;
     let unblocked = registrar.mail.folder.unblock(mailbox);
     unblocked.map_err(MailError::from)?;
-    let page = escaped(&registrar.page_for_registrar("/mail").unwrap_or_default());
-    let body =
-        format!("<p>To get mail about votes, <a href=\"{page}\">enter your address</a> again.</p>");
-    Ok(mail_page("Mail is allowed again", &body))
+    let page = registrar.page_for_registrar("/mail").unwrap_or_default();
+    let body = paragraph(t!("registrar-get-mail-about").link(page));
+    Ok(mail_page(t!("registrar-mail-allowed-again"), body))
 }
 
 impl MailError {
@@ -203,12 +214,12 @@ impl MailError {
 impl From<MailError> for JoinRefusal {
     fn from(error: MailError) -> Self {
         let (status, code) = error.status_and_code();
-        refusal(status, code, with_causes(&error))
+        refusal(status, code, error.to_text())
     }
 }
 
 impl From<MailError> for ErrorPage {
     fn from(error: MailError) -> Self {
-        Self::new(error.status_and_code().0, with_causes(&error), "")
+        Self::new(error.status_and_code().0, error.to_text(), None)
     }
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
+use aegis_language::t;
 use aegis_ledger::SpaceId;
 use http::StatusCode;
 
@@ -18,7 +19,7 @@ impl BusySpaces {
     pub(crate) fn enter(&self, space: &SpaceId) -> Result<SpaceTurn, JoinRefusal> {
         let mut busy = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if !busy.insert(space.clone()) {
-            let detail = "other people are being invited to your space; try again in a moment";
+            let detail = t!("registrar-other-people-being");
             return Err(refusal(StatusCode::TOO_MANY_REQUESTS, "busy", detail));
         }
         Ok(SpaceTurn(self.clone(), space.clone()))

@@ -5,7 +5,9 @@
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use aegis_client::others::with_causes;
 use aegis_files::state::StateError;
+use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::AgentId;
 use aegis_mailing::{
     InvalidMailAddress, MailAddress, MailFolder, MailLinks, MailPurpose, MailSubscription,
@@ -22,21 +24,31 @@ const DAY_S: i64 = 86_400;
 const CONFIRMATION_WAITS_S: i64 = 7 * DAY_S;
 
 #[derive(Debug, thiserror::Error)]
+#[error("{}", self.to_text())]
 pub(crate) enum MailError {
-    #[error("mail is not turned on for your group")]
     Off,
     #[error(transparent)]
     Address(#[from] InvalidMailAddress),
-    #[error("you can enter at most {ENTERED_MAX} addresses a day; try again tomorrow")]
     TooMany,
-    #[error("your group has sent as many mails as it may today; try again tomorrow")]
     LimitReached,
-    #[error("the link is incomplete or was changed: copy the whole link")]
     Link,
-    #[error("open this link in the browser in which you have joined")]
     NotEntered,
     #[error(transparent)]
     State(#[from] StateError),
+}
+
+impl ToText for MailError {
+    fn to_text(&self) -> Text {
+        match self {
+            Self::Off => t!("registrar-mail-not-turned"),
+            Self::Address(error) => error.to_text(),
+            Self::TooMany => t!("registrar-you-can-enter", max = ENTERED_MAX),
+            Self::LimitReached => t!("registrar-your-group-sent"),
+            Self::Link => t!("registrar-link-incomplete-changed"),
+            Self::NotEntered => t!("registrar-open-link-browser"),
+            Self::State(error) => Text::untranslated(with_causes(error)),
+        }
+    }
 }
 
 /// What has become of an invitation or a confirmation.
@@ -69,6 +81,7 @@ impl FirstMails {
         member: &AgentId,
         address: &str,
         link: &str,
+        language: Language,
     ) -> Result<MailQueuing, StateError> {
         let Ok(to) = address.parse::<MailAddress>() else {
             return Ok(MailQueuing::Invalid);
@@ -81,6 +94,7 @@ impl FirstMails {
                 to: to.clone(),
                 link: link.to_owned(),
             },
+            language,
         };
         self.queue(&to, &mail)
     }
@@ -159,10 +173,12 @@ impl MailDesk {
         &self,
         member: &AgentId,
         address: &str,
+        language: Language,
         now: i64,
     ) -> Result<Option<MailQueuing>, MailError> {
         let to: MailAddress = address.parse()?;
         self.change(member, |subscription| {
+            subscription.language = language;
             if subscription.confirmed.as_ref() == Some(&to) {
                 subscription.pending = None;
                 return Ok(None);
@@ -175,6 +191,7 @@ impl MailDesk {
                 member: member.clone(),
                 until: now + CONFIRMATION_WAITS_S,
                 purpose: MailPurpose::Confirmation { to: to.clone() },
+                language,
             };
             let mut mails = self.first_mails(self.folder.space_of(member))?;
             match mails.queue(&to, &mail)? {
@@ -197,6 +214,7 @@ impl MailDesk {
         &self,
         token: &str,
         signer: Option<&AgentId>,
+        language: Language,
         now: i64,
     ) -> Result<MailAddress, MailError> {
         let links = self.folder.links()?;
@@ -210,6 +228,7 @@ impl MailDesk {
             if signer.is_none() && !chosen.any(|chosen| links.tag(chosen) == mailbox) {
                 return Err(MailError::NotEntered);
             }
+            subscription.language = language;
             if subscription.confirmed.as_ref() != Some(&address) {
                 subscription.confirmed = Some(address.clone());
                 subscription.confirmed_at = now;
@@ -219,6 +238,20 @@ impl MailDesk {
         })?;
         self.folder.unblock(mailbox)?;
         Ok(address)
+    }
+
+    /// Changes the language of a member's mails. Nothing is stored about a member without an address.
+    pub(crate) fn set_language(
+        &self,
+        member: &AgentId,
+        language: Language,
+    ) -> Result<(), MailError> {
+        self.change(member, |subscription| {
+            if subscription.confirmed.is_some() || subscription.pending.is_some() {
+                subscription.language = language;
+            }
+            Ok(())
+        })
     }
 
     /// Deletes a member's addresses at the member's request.
@@ -278,6 +311,7 @@ mod tests {
 
     use super::*;
 
+    const EN: Language = Language::ENGLISH;
     const ANN: &str = "ann@example.org";
 
     fn desk(limit: u32) -> (TempDir, MailDesk) {
@@ -306,7 +340,7 @@ mod tests {
 
         fn invite(&self, member: &str, address: &str) -> MailQueuing {
             let mut mails = self.first_mails(self.folder.space(None)).unwrap();
-            mails.invite(&id(member), address, "link").unwrap()
+            mails.invite(&id(member), address, "link", EN).unwrap()
         }
     }
 
@@ -315,12 +349,12 @@ mod tests {
         let (_dir, desk) = desk(9);
         assert_eq!(desk.invite("ann", "owner@example.org"), MailQueuing::Queued);
         let token = desk.token("ann", "owner@example.org");
-        desk.enter(&id("ann"), ANN, 1).unwrap();
-        let refused = desk.confirm(&token, None, 2);
+        desk.enter(&id("ann"), ANN, EN, 1).unwrap();
+        let refused = desk.confirm(&token, None, EN, 2);
         assert!(matches!(refused, Err(MailError::NotEntered)));
-        desk.confirm(&token, Some(&id("owner")), 2).unwrap();
+        desk.confirm(&token, Some(&id("owner")), EN, 2).unwrap();
         assert_eq!(desk.confirmed("ann"), None);
-        desk.confirm(&desk.token("ann", ANN), None, 3).unwrap();
+        desk.confirm(&desk.token("ann", ANN), None, EN, 3).unwrap();
         assert_eq!(desk.confirmed("ann").as_deref(), Some(ANN));
     }
 
@@ -329,7 +363,7 @@ mod tests {
         let (_dir, desk) = desk(0);
         assert_eq!(desk.invite("ann", ANN), MailQueuing::Off);
         assert!(matches!(
-            desk.enter(&id("ann"), ANN, 1),
+            desk.enter(&id("ann"), ANN, EN, 1),
             Err(MailError::Off)
         ));
         assert_eq!(desk.folder.space(None).members().unwrap(), []);
@@ -350,7 +384,8 @@ mod tests {
     #[test]
     fn a_member_enters_few_addresses_a_day() {
         let (_dir, desk) = desk(9);
-        let enter = |number, now| desk.enter(&id("ann"), &format!("a{number}@example.org"), now);
+        let enter =
+            |number, now| desk.enter(&id("ann"), &format!("a{number}@example.org"), EN, now);
         for number in 0..ENTERED_MAX {
             enter(number, 1).unwrap();
             desk.remove(&id("ann")).unwrap();
@@ -363,7 +398,7 @@ mod tests {
     fn unsubscribing_ends_mail_to_this_mailbox_only_and_blocks_it() {
         let (_dir, desk) = desk(9);
         let tag = |address: &str| desk.folder.links().unwrap().tag(&address.parse().unwrap());
-        desk.confirm(&desk.token("ann", ANN), Some(&id("ann")), 1)
+        desk.confirm(&desk.token("ann", ANN), Some(&id("ann")), EN, 1)
             .unwrap();
         desk.unsubscribe(&id("ann"), tag("owner@example.org"))
             .unwrap();
@@ -377,11 +412,28 @@ mod tests {
     fn an_erasure_deletes_what_was_entered_before_it() {
         let (_dir, desk) = desk(9);
         let space = desk.folder.space(None);
-        desk.enter(&id("ann"), ANN, 5).unwrap();
+        desk.enter(&id("ann"), ANN, EN, 5).unwrap();
         for (erased_at, left) in [(4, 1), (5, 0)] {
             desk.erase(&id("ann"), erased_at).unwrap();
             assert_eq!(space.members().unwrap().len(), left);
             assert_eq!(space.outbox().names().unwrap().len(), left);
         }
+    }
+
+    #[test]
+    fn the_language_is_kept_only_beside_an_address() {
+        let (_dir, desk) = desk(9);
+        let (space, ann) = (desk.folder.space(None), id("ann"));
+        let language = || space.subscription(&ann).unwrap().language;
+        desk.set_language(&ann, Language::PSEUDO).unwrap();
+        assert_eq!(space.members().unwrap(), []);
+        desk.enter(&ann, ANN, Language::PSEUDO, 1).unwrap();
+        let name = space.outbox().names().unwrap().remove(0);
+        let mail = space.outbox().get(&name).unwrap().unwrap();
+        assert_eq!([mail.language, language()], [Language::PSEUDO; 2]);
+        desk.confirm(&desk.token("ann", ANN), None, EN, 2).unwrap();
+        assert_eq!(language(), EN);
+        desk.set_language(&ann, Language::PSEUDO).unwrap();
+        assert_eq!(language(), Language::PSEUDO);
     }
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 use aegis_answers::agents::Agent;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::{Digest, Kid};
+use aegis_language::Text;
 use aegis_ledger::{AgentId, Standing};
 use http::StatusCode;
 
@@ -39,7 +40,8 @@ impl RegisteredKeys {
         lasting: Duration,
     ) -> Result<Invitation, JoinRefusal> {
         let r#type = self.0.r#type.known().ok_or_else(|| {
-            let detail = "this version of the registrar does not know the agent's type";
+            let detail =
+                Text::untranslated("this version of the registrar does not know the agent's type");
             refusal(StatusCode::BAD_GATEWAY, "cluster", detail)
         })?;
         let (id, name) = (self.0.agent_id.clone(), self.0.name.clone());

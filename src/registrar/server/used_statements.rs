@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{Mutex, PoisonError};
 
 use aegis_crypto::Digest;
+use aegis_language::t;
 use aegis_ledger::AgentId;
 use http::StatusCode;
 
@@ -32,10 +33,10 @@ impl UsedStatements {
         });
         let (used, jti) = (members.entry(member.clone()).or_default(), Digest::of(jti));
         if used.iter().any(|(earlier, _)| *earlier == jti) {
-            return Err(not_signed("this request was sent before"));
+            return Err(not_signed(t!("registrar-request-sent-before")));
         }
         if used.len() >= USED_MAX {
-            let detail = "you have sent too many requests; try again in a few minutes";
+            let detail = t!("registrar-you-sent-too");
             return Err(refusal(StatusCode::TOO_MANY_REQUESTS, "busy", detail));
         }
         used.push((jti, exp));

@@ -3,8 +3,9 @@
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::{self, Proposal};
 use aegis_explain::approval::{COMMAND, command_line, named, word};
-use aegis_explain::capitalised;
-use aegis_explain::signing::{self, SubjectWords, definition_in, signer_of};
+
+use aegis_explain::signing::{self, SubjectWords, definition_in, people_label, signer_of};
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{Document, ProposalNo, SignerDefinition};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -29,9 +30,9 @@ pub(super) struct ActionView {
     /// The program with its arguments, if the action is a command.
     pub(super) command: Option<String>,
     /// Describes the signer's action, if the proposal is about one.
-    heading: Option<String>,
-    shown: Vec<(String, String)>,
-    folded: Vec<(String, String)>,
+    heading: Option<Text>,
+    shown: Vec<(Text, Text)>,
+    folded: Vec<(Text, Text)>,
     /// The people whom a signer gets.
     people: Vec<Person>,
 }
@@ -53,7 +54,7 @@ impl ActionView {
             Ok(fields) => Self::of(fields),
             // Only a faulty node sends an action that is no object.
             Err(_) => Self {
-                shown: vec![("Action".to_owned(), approval.action.get().to_owned())],
+                shown: vec![(t!("action-action"), approval.action.get().to_text())],
                 ..Self::default()
             },
         })
@@ -80,8 +81,8 @@ impl ActionView {
     ) -> Result<Self, ApiError> {
         subject.facts.extend(is_compared.then(|| {
             (
-                "compared with",
-                "the present definition, as the node reports it".to_owned(),
+                t!("signer-label-compared-with"),
+                t!("signer-present-definition"),
             )
         }));
         let names = Names::read(api, &subject.people).await?;
@@ -90,11 +91,11 @@ impl ActionView {
         let facts = subject
             .facts
             .into_iter()
-            .filter(|(name, _)| *name != "people");
+            .filter(|(name, _)| *name != people_label());
         Ok(Self {
-            heading: Some(capitalised(&subject.heading)),
+            heading: Some(subject.heading.capitalised()),
             shown: facts
-                .map(|(name, value)| (capitalised(name), value))
+                .map(|(name, value)| (name.capitalised(), value))
                 .collect(),
             people,
             ..Self::default()
@@ -113,11 +114,11 @@ impl ActionView {
             };
             let value = fields.remove(*name);
             let value = value.filter(|_| !["program", "arguments"].contains(name));
-            list.extend(value.map(|value| (capitalised(label), written(&value))));
+            list.extend(value.map(|value| (label().capitalised(), written(&value).to_text())));
         }
         let others = fields.iter();
         view.shown
-            .extend(others.map(|(name, value)| (named(name), written(value))));
+            .extend(others.map(|(name, value)| (named(name).to_text(), written(value).to_text())));
         view
     }
 }
@@ -172,9 +173,11 @@ mod tests {
         ActionView::of(action.as_object().unwrap().clone())
     }
 
-    fn pairs(pairs: &[(&str, &str)]) -> Vec<(String, String)> {
-        let owned = |&(name, value): &(&str, &str)| (name.to_owned(), value.to_owned());
-        pairs.iter().map(owned).collect()
+    fn lines(pairs: &[(Text, Text)]) -> Vec<String> {
+        pairs
+            .iter()
+            .map(|(name, value)| format!("{name}: {value}"))
+            .collect()
     }
 
     #[test]
@@ -183,24 +186,19 @@ mod tests {
             "environment": {"STAGE": "x\nPATH: /"}, "arguments": ["a b", "c"], "program": "./deploy",
             "machine": "build-7", "not_fixed": ["prod.db"], "pay": 100,
         });
-        let expected = ActionView {
-            command: Some("./deploy 'a b' c".to_owned()),
-            heading: None,
-            people: Vec::new(),
-            shown: pairs(&[
-                ("Machine", "build-7"),
-                ("May change", "prod.db"),
-                ("pay", "100"),
-            ]),
-            folded: pairs(&[("Environment", r"STAGE: $'x\nPATH: /'")]),
-        };
-        assert_eq!(view(&action), expected);
+        let view = view(&action);
+        assert_eq!(view.command.unwrap(), "./deploy 'a b' c");
+        assert_eq!(
+            lines(&view.shown),
+            ["Machine: build-7", "May change: prod.db", "pay: 100"]
+        );
+        assert_eq!(lines(&view.folded), [r"Environment: STAGE: $'x\nPATH: /'"]);
     }
 
     #[test]
     fn nothing_is_folded_in_other_actions() {
         let view = view(&json!({"files": ["a"], "program": 1}));
-        assert_eq!(view.shown, pairs(&[("files", "a"), ("program", "1")]));
+        assert_eq!(lines(&view.shown), ["files: a", "program: 1"]);
         assert!(view.command.is_none() && view.folded.is_empty());
     }
 }

@@ -1,8 +1,9 @@
 //! The advice on the page of an open vote or request.
 
 use aegis_answers::advice::{self, Advice, WarningKind};
-use aegis_explain::advice::{change_sentences, changes_heading, fate, forecasts};
-use aegis_explain::capitalised;
+use aegis_explain::advice::{change_sentences, changes_heading, fate, forecasts, warning_text};
+use aegis_language::Text;
+
 use aegis_ledger::{AgentId, ProposalNo};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -19,12 +20,12 @@ const NAMES_MAX: usize = 40;
 #[template(path = "advice.html")]
 pub(super) struct AdviceView {
     /// The earlier request, the sentence that introduces it, and the changes since then.
-    changed: Option<(ProposalNo, String, Vec<String>)>,
+    changed: Option<(ProposalNo, Text, Vec<Text>)>,
     /// Each warning with the proposal that is its evidence.
-    warnings: Vec<(String, Option<ProposalNo>)>,
+    warnings: Vec<(Text, Option<ProposalNo>)>,
     /// Each precedent with its title and what became of it.
-    precedents: Vec<(ProposalNo, String, String)>,
-    forecasts: Vec<String>,
+    precedents: Vec<(ProposalNo, String, Text)>,
+    forecasts: Vec<Text>,
     has_failed: bool,
 }
 
@@ -63,10 +64,10 @@ impl AdviceView {
             changed: changed
                 .map(|it| (*it.since, changes_heading(it, &name), change_sentences(it))),
             warnings: warnings
-                .map(|it| (it.text.clone(), it.proposal_id.map(|id| *id)))
+                .map(|it| (warning_text(it), it.proposal_id.map(|id| *id)))
                 .collect(),
             precedents: precedents
-                .map(|it| (*it.proposal_id, it.title.clone(), capitalised(&fate(it))))
+                .map(|it| (*it.proposal_id, it.title.clone(), fate(it).capitalised()))
                 .collect(),
             forecasts: forecasts.map(|line| line.text).collect(),
             has_failed: false,

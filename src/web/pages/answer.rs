@@ -2,27 +2,27 @@
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::votes::{self, VoteEntry};
-use aegis_explain::{OptionLabels, separator};
+use aegis_explain::{OptionLabels, name_series};
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::Rank;
 
 use crate::api::{Api, ApiError, visible_items};
 
 /// Puts an answer into a few words. Returns `None` if it is hidden or encrypted.
-pub(super) fn answer(vote: &VoteEntry, proposal: &Proposal) -> Option<String> {
+pub(super) fn answer(vote: &VoteEntry, proposal: &Proposal) -> Option<Text> {
     let labels = OptionLabels::of(proposal);
     let has_options = !proposal.options().is_empty();
     let name = |id: &String| match id.as_str() {
-        "for" if !has_options => "For".to_owned(),
-        "against" if !has_options => "Against".to_owned(),
-        "abstain" => "Abstained".to_owned(),
-        id => labels.name(id),
+        "for" if !has_options => t!("side-for"),
+        "against" if !has_options => t!("side-against"),
+        "abstain" => t!("answer-abstained"),
+        id => labels.name(id).to_text(),
     };
-    let parts: Vec<String> = if let Some(ranking) = &vote.ranking {
+    let parts: Vec<Text> = if let Some(ranking) = &vote.ranking {
         let ranks = (1_u32..).zip(ranking).map(|(place, rank)| match rank {
-            Rank::One(id) => format!("{place} {}", name(id)),
+            Rank::One(id) => Text::paragraph([place.to_text(), name(id)]),
             Rank::Equal(ids) => {
-                let ids: Vec<_> = ids.iter().map(name).collect();
-                format!("{place} {}", ids.join(" = "))
+                Text::paragraph([place.to_text(), Text::joined(ids.iter().map(name), " = ")])
             }
         });
         ranks.collect()
@@ -31,28 +31,28 @@ pub(super) fn answer(vote: &VoteEntry, proposal: &Proposal) -> Option<String> {
     } else if let Some(allocation) = &vote.allocation {
         let spent = allocation.iter();
         spent
-            .map(|(id, credits)| format!("{}: {credits}", name(id)))
+            .map(|(id, credits)| t!("language-labelled", label = name(id), value = credits))
             .collect()
     } else {
         vec![name(vote.vote.as_ref()?)]
     };
-    Some(parts.join(separator(&parts)))
+    Some(name_series(&parts))
 }
 
 /// Tells the reader their own answer.
-pub(super) fn own_answer(vote: &VoteEntry, proposal: &Proposal) -> String {
+pub(super) fn own_answer(vote: &VoteEntry, proposal: &Proposal) -> Text {
     let has_sides = proposal.options().is_empty();
     let code = vote.long_code.as_ref().or(vote.code.as_ref());
     match (vote.vote.as_deref(), answer(vote, proposal), code) {
-        (Some("for"), ..) if has_sides => "You voted for it.".to_owned(),
-        (Some("against"), ..) if has_sides => "You voted against it.".to_owned(),
-        (Some("abstain"), ..) => "You abstained.".to_owned(),
+        (Some("for"), ..) if has_sides => t!("answer-you-voted"),
+        (Some("against"), ..) if has_sides => t!("answer-you-voted-against"),
+        (Some("abstain"), ..) => t!("answer-you-abstained"),
         (_, Some(answer), _) => answer,
         (_, None, Some(code)) => {
-            format!("Your answer is encrypted. Your ballot has the code {code}.")
+            t!("answer-your-answer-encrypted", code)
         }
-        _ if proposal.state.secret => "Your answer is encrypted.".to_owned(),
-        _ => "Your answer is hidden until voting has ended.".to_owned(),
+        _ if proposal.state.secret => t!("answer-your-answer-is-encrypted"),
+        _ => t!("answer-your-answer-hidden"),
     }
 }
 

@@ -3,6 +3,7 @@
 use aegis_answers::governance::{self, Appeal};
 use aegis_answers::proposals::{self, Proposal, ProposalQuery};
 use aegis_answers::{Time, node};
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{AgentId, Level, Outcome, Principal, ProposalNo, ProposalType, Role, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -44,6 +45,14 @@ pub(super) struct AppealVerdict {
     pub(super) by: Option<Person>,
     pub(super) is_revote: bool,
     pub(super) reason: String,
+}
+
+impl AppealVerdict {
+    pub(super) fn reviewer(&self) -> Text {
+        self.by
+            .as_ref()
+            .map_or_else(|| t!("appeal-administrator"), |by| by.to_text())
+    }
 }
 
 impl AppealView {
@@ -224,7 +233,7 @@ struct AppealPage {
     reviewers: Vec<Person>,
     /// The form that was refused, URL-encoded.
     form: String,
-    refusal: Option<String>,
+    refusal: Option<Text>,
     live: Live,
 }
 
@@ -276,7 +285,13 @@ pub(super) async fn page(
         rights,
         reviewers,
     };
-    Ok(HtmlPage::render(200, &page, script, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        script,
+        None,
+    ))
 }
 
 /// The section of the home page with the appeals that the reader can decide.

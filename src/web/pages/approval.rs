@@ -7,6 +7,7 @@ use aegis_answers::proposals::Proposal;
 use aegis_explain::approval::ApprovalEnding;
 use aegis_explain::sentence;
 use aegis_explain::signing::signer_of;
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::Principal;
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, Approval, Lapse};
@@ -38,13 +39,13 @@ struct ApprovalPage {
     is_signed: Option<bool>,
     mark: StateMark,
     /// Says how many have approved, or why the request has ended.
-    progress: String,
+    progress: Text,
     /// The deadline and the time that is left, while approvers can answer.
-    until: Option<(Moment, String)>,
+    until: Option<(Moment, Text)>,
     use_until: Option<Moment>,
     used_at: Option<Moment>,
     /// How the action ended, and who has reported that.
-    report: Option<(StateMark, Person, String)>,
+    report: Option<(StateMark, Person, Text)>,
     action: ActionView,
     advice: AdviceView,
     people: Vec<ApproverRow>,
@@ -63,14 +64,14 @@ struct ApprovalPage {
 }
 
 struct OwnAnswer {
-    heading: &'static str,
-    detail: &'static str,
+    heading: Text,
+    detail: Text,
 }
 
 struct ApproverRow {
     person: Person,
     mark: &'static str,
-    answer: String,
+    answer: Text,
     reason: Option<String>,
 }
 
@@ -159,10 +160,14 @@ pub(super) async fn page(
         used_at: proposal.state.executed_at.map(Moment::from),
         report: report.map(|report| {
             let mark = match report.effective {
-                true => StateMark::good("Succeeded"),
-                false => StateMark::bad("Failed"),
+                true => StateMark::good(t!("approval-succeeded")),
+                false => StateMark::bad(t!("approval-failed")),
             };
-            (mark, names.of(&report.by), sentence(&report.report))
+            (
+                mark,
+                names.of(&report.by),
+                sentence(&report.report).to_text(),
+            )
         }),
         action,
         advice,
@@ -179,58 +184,72 @@ pub(super) async fn page(
             feed: None,
             stage: Some(PageStage {
                 name: proposal.state.outcome.is_some().to_string(),
-                news: "This request takes no more answers.",
-                link: "See the proof",
+                news: t!("approval-request-takes-no"),
+                link: t!("approval-see-proof"),
             }),
         },
         proof,
         approval,
         shell,
     };
-    Ok(HtmlPage::render(200, &page, script, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        script,
+        None,
+    ))
 }
 
 /// Says where the request stands, in a few words and in a sentence.
-fn state(approval: &ApprovalDetails, proposal: &Proposal) -> (StateMark, String) {
+fn state(approval: &ApprovalDetails, proposal: &Proposal) -> (StateMark, Text) {
     let (approved, need) = (approval.valid_approvals(), approval.need);
     let mark = match approval.status.known() {
         Some(ApprovalStatus::Pending) if proposal.takes_ballots() => {
-            let progress = format!("{approved} of {need} approvals so far.");
-            return (StateMark::waiting("Waits for answers"), progress);
+            let progress = t!("approval-approvals-far", approved, need);
+            return (StateMark::waiting(t!("approval-waits-answers")), progress);
         }
-        Some(ApprovalStatus::Pending) => StateMark::waiting("Approved, and being checked"),
-        Some(ApprovalStatus::Approved) => StateMark::good("Approved, and not used yet"),
-        Some(ApprovalStatus::Used) => StateMark::good("Approved and used"),
+        Some(ApprovalStatus::Pending) => StateMark::waiting(t!("approval-approved-being-checked")),
+        Some(ApprovalStatus::Approved) => StateMark::good(t!("approval-approved-not-used-yet")),
+        Some(ApprovalStatus::Used) => StateMark::good(t!("approval-approved-used")),
         Some(ApprovalStatus::Refused) | None => {
             let (words, why) = match ApprovalEnding::of(approval, proposal.status.known()) {
-                ApprovalEnding::Refused => ("Refused", "It cannot be approved any more."),
-                ApprovalEnding::TooLate => ("Not approved", "Too few have answered in time."),
-                ApprovalEnding::Withdrawn => ("Withdrawn", "It was not used."),
-                ApprovalEnding::Void => (
-                    "Not valid",
-                    "Enough had approved, but the request was withdrawn, an approver has left, or the count has left \
-                     out an answer.",
+                ApprovalEnding::Refused => (
+                    t!("approval-refused"),
+                    t!("approval-cannot-approved-any-more"),
                 ),
+                ApprovalEnding::TooLate => (
+                    t!("approval-not-approved"),
+                    t!("approval-too-few-answered-time"),
+                ),
+                ApprovalEnding::Withdrawn => (t!("approval-withdrawn"), t!("approval-not-used")),
+                ApprovalEnding::Void => {
+                    (t!("approval-not-valid"), t!("approval-enough-had-approved"))
+                }
             };
-            return (StateMark::bad(words), why.to_owned());
+            return (StateMark::bad(words), why);
         }
     };
-    (mark, format!("{approved} approved, {need} needed."))
+    (mark, t!("approval-approved-needed", approved, need))
 }
 
 /// Says what the reader has answered, and what that means.
 fn own_answer(approval: &ApprovalDetails, reader: &str, takes_answers: bool) -> Option<OwnAnswer> {
     let is_among = |ids: &[AgentId]| ids.iter().any(|id| id.as_str() == reader);
     let (heading, detail) = if is_among(&approval.refused_by) {
-        ("You have refused", "That is final.")
+        (t!("approval-you-refused"), t!("approval-final"))
     } else if is_among(&approval.approved_by) {
-        let changeable = "Until enough others have approved, you can still refuse.";
+        let changeable = t!("approval-until-enough-others");
         (
-            "You have approved",
-            if takes_answers { changeable } else { "" },
+            t!("approval-you-approved"),
+            if takes_answers {
+                changeable
+            } else {
+                Text::default()
+            },
         )
     } else if approval.requester == reader && takes_answers {
-        ("You asked for this", "Others decide.")
+        (t!("approval-you-asked"), t!("approval-others-decide"))
     } else {
         return None;
     };
@@ -239,12 +258,12 @@ fn own_answer(approval: &ApprovalDetails, reader: &str, takes_answers: bool) -> 
 
 fn people(approval: &ApprovalDetails, names: &Names, takes_answers: bool) -> Vec<ApproverRow> {
     let silent = match takes_answers {
-        true => "has not answered",
-        false => "did not answer",
+        true => t!("approval-not-answered"),
+        false => t!("approval-did-not-answer"),
     };
     let answers = [
-        (&approval.approved_by, "is", "approved"),
-        (&approval.refused_by, "is no", "refused"),
+        (&approval.approved_by, "is", t!("approval-approved")),
+        (&approval.refused_by, "is no", t!("approval-has-refused")),
         (&approval.awaits, "is off", silent),
     ];
     let people = answers.into_iter().flat_map(|(ids, mark, answer)| {
@@ -252,10 +271,11 @@ fn people(approval: &ApprovalDetails, names: &Names, takes_answers: bool) -> Vec
             person: names.of(id),
             mark,
             answer: match approval.lapsed.get(id) {
-                None => answer.to_owned(),
-                Some(lapse) => format!(
-                    "{answer}, which does not count: {}",
-                    why_lapsed(lapse.known())
+                None => answer.clone(),
+                Some(lapse) => t!(
+                    "approval-which-does-not-count",
+                    reason = why_lapsed(lapse.known()),
+                    answer
                 ),
             },
             reason: approval.reasons.get(id).cloned(),
@@ -265,13 +285,13 @@ fn people(approval: &ApprovalDetails, names: &Names, takes_answers: bool) -> Vec
 }
 
 /// Explains why an approval no longer counts.
-fn why_lapsed(lapse: Option<Lapse>) -> &'static str {
+fn why_lapsed(lapse: Option<Lapse>) -> Text {
     match lapse {
-        Some(Lapse::Removed) => "this member was removed",
-        Some(Lapse::Suspended) => "this member is suspended",
-        Some(Lapse::Reader) => "this member is only a reader now",
-        Some(Lapse::LeftGroup) => "this member has left the groups of the rule",
-        Some(Lapse::KeyEnded) => "the key that signed has ended",
-        None => "its reason has a newer version",
+        Some(Lapse::Removed) => t!("approval-member-removed"),
+        Some(Lapse::Suspended) => t!("approval-member-suspended"),
+        Some(Lapse::Reader) => t!("approval-member-only-reader-now"),
+        Some(Lapse::LeftGroup) => t!("approval-member-left-groups-rule"),
+        Some(Lapse::KeyEnded) => t!("approval-key-signed-ended"),
+        None => t!("approval-reason-newer-version"),
     }
 }

@@ -1,10 +1,11 @@
 //! The form with which a voter answers.
 
-use aegis_answers::proposals::{DocumentOption, Proposal};
+use aegis_answers::proposals::{DocumentOption, NONE_LABEL, Proposal};
 use aegis_explain::OptionLabels;
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{Method, Terms};
 
-use crate::numbers::Figures;
+use crate::numbers::figure;
 
 /// The kind of answer that a voting method expects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,28 +27,22 @@ pub(super) enum BallotKind {
 #[derive(Debug)]
 pub(super) struct BallotOption {
     pub(super) id: String,
-    pub(super) name: String,
+    pub(super) name: Text,
+    /// Translates the label of "None of these", which is signed in English.
+    pub(super) gloss: Text,
     pub(super) cost: Option<u64>,
 }
-
-/// Says who can read an answer that this machine encrypts.
-const ENCRYPTED_HERE: &str = "Others can see your name and that you voted. Your answer is encrypted on this machine, and \
-    only the sum of all answers is decrypted.";
-/// Says who can read an answer that a page from a node encrypts.
-const ENCRYPTED_IN_BROWSER: &str = "Others can see your name and that you voted. Your browser encrypts your answer, and \
-    only the sum of all answers is decrypted. But whoever runs the node that serves this page could change the page and \
-    read your answer. If you do not trust them, vote with the program Aegis on your own computer.";
 
 /// Everything that the template of the form needs.
 #[derive(Debug)]
 pub(super) struct BallotView {
     pub(super) kind: BallotKind,
-    pub(super) question: String,
-    pub(super) hint: String,
+    pub(super) question: Text,
+    pub(super) hint: Text,
     /// How many options the voter can choose at most.
     pub(super) limit: Option<u32>,
     /// The error if the voter has entered nothing.
-    pub(super) if_empty: &'static str,
+    pub(super) if_empty: Text,
     pub(super) options: Vec<BallotOption>,
     /// Whether the options are those of the proposal, and not the two sides.
     pub(super) has_options: bool,
@@ -55,16 +50,16 @@ pub(super) struct BallotView {
     pub(super) has_ties: bool,
     pub(super) has_confidence: bool,
     pub(super) credits: u32,
-    pub(super) budget: Figures,
+    pub(super) budget: Text,
     /// Follows each sum. Empty if the author has named none.
     pub(super) currency: String,
     /// The names of the places in a ranking, separated by spaces.
-    pub(super) places: String,
+    pub(super) places: Text,
     /// Whether the voter can give a reason. In a secret vote, a reason could tell the answer.
     pub(super) has_reason: bool,
     pub(super) is_secret: bool,
     /// Says who can see the ballot.
-    pub(super) visibility: &'static str,
+    pub(super) visibility: Text,
 }
 
 impl BallotView {
@@ -85,40 +80,46 @@ impl BallotView {
             _ => BallotKind::Sides,
         };
         let (question, hint, if_empty) = match kind {
-            BallotKind::Sides => ("Are you for it?", "", "Choose for, against or abstain."),
-            BallotKind::One => ("Choose one", "", "Choose an option."),
+            BallotKind::Sides => (
+                t!("ballot-you"),
+                Text::default(),
+                t!("ballot-choose-against-abstain"),
+            ),
+            BallotKind::One => (
+                t!("ballot-choose-one"),
+                Text::default(),
+                t!("ballot-choose-option"),
+            ),
             BallotKind::Several => (
-                "Choose all that you approve of",
-                "",
-                "Choose at least one option.",
+                t!("ballot-choose-all-you-approve"),
+                Text::default(),
+                t!("ballot-choose-least-one-option"),
             ),
             BallotKind::Budget => (
-                "What should be funded?",
-                "Choose everything that you would pay for.",
-                "Choose at least one option.",
+                t!("ballot-what-should-funded"),
+                t!("ballot-choose-everything-you"),
+                t!("ballot-choose-least-one-option"),
             ),
             BallotKind::Ranking => (
-                "Rank the options",
-                "Begin with the one that you want most. Rank as many as you like.",
-                "Rank at least one option.",
+                t!("ballot-rank-options"),
+                t!("ballot-begin-one-you"),
+                t!("ballot-rank-least-one-option"),
             ),
             BallotKind::Credits => (
-                "Share your credits",
-                "Four times as many credits count twice as much.",
-                "Give at least one credit.",
+                t!("ballot-share-your-credits"),
+                t!("ballot-four-times-many"),
+                t!("ballot-give-least-one-credit"),
             ),
         };
         let limit = proposal.state.choose();
         let (question, hint) = match (kind, limit) {
-            (BallotKind::Budget, Some(limit)) => {
-                (question.to_owned(), format!("Choose up to {limit}."))
-            }
-            (_, Some(limit)) => (format!("Choose up to {limit}"), hint.to_owned()),
-            (_, None) => (question.to_owned(), hint.to_owned()),
+            (BallotKind::Budget, Some(limit)) => (question, t!("ballot-choose-up", limit)),
+            (_, Some(limit)) => (t!("ballot-choose-up-to-limit", limit), hint),
+            (_, None) => (question, hint),
         };
         let hint = match proposal.state.seats() {
             1 => hint,
-            seats => format!("{seats} are elected. {hint}").trim_end().to_owned(),
+            seats => Text::paragraph([t!("ballot-elected", seats), hint]),
         };
         let options: Vec<BallotOption> = match has_options {
             true => proposal
@@ -126,17 +127,22 @@ impl BallotView {
                 .iter()
                 .map(|option| BallotOption {
                     id: option.id().to_owned(),
-                    name: labels.name(option.id()),
+                    name: labels.name(option.id()).to_text(),
+                    gloss: match labels.label(option.id()) == Some(NONE_LABEL) {
+                        true => Text::english_or("", t!("ballot-none-of-these")),
+                        false => Text::default(),
+                    },
                     cost: match option {
                         DocumentOption::Costly { cost, .. } => Some(*cost),
                         DocumentOption::Named(_) => None,
                     },
                 })
                 .collect(),
-            false => [("for", "For"), ("against", "Against")]
+            false => [("for", t!("side-for")), ("against", t!("side-against"))]
                 .map(|(id, name)| BallotOption {
                     id: id.to_owned(),
-                    name: name.to_owned(),
+                    name,
+                    gloss: Text::default(),
                     cost: None,
                 })
                 .into(),
@@ -151,28 +157,29 @@ impl BallotView {
             has_ties: method == Some(Method::Condorcet),
             has_confidence: method == Some(Method::ConfidenceWeighted),
             credits,
-            budget: Figures::of(terms.budget),
+            budget: figure(terms.budget),
             currency: proposal
                 .currency()
                 .map(|it| format!("\u{a0}{it}"))
                 .unwrap_or_default(),
-            places: (1..=options.len())
-                .map(ordinal)
-                .collect::<Vec<_>>()
-                .join(" "),
+            places: Text::paragraph((1..=options.len()).map(Self::place)),
             options,
             has_reason: !proposal.state.secret,
             is_secret: proposal.state.secret,
             visibility: match proposal.state.hidden {
-                _ if proposal.state.secret && is_own => ENCRYPTED_HERE,
-                _ if proposal.state.secret => ENCRYPTED_IN_BROWSER,
+                _ if proposal.state.secret && is_own => t!("ballot-others-can-see"),
+                _ if proposal.state.secret => t!("ballot-others-can-see-your"),
                 true => {
-                    "Nobody sees your answer until voting has ended. Then others can see your name, your answer and \
-                     your reason."
+                    t!("ballot-nobody-sees-your")
                 }
-                false => "Others can see your name, your answer and your reason.",
+                false => t!("ballot-others-can-see-your-name"),
             },
         }
+    }
+
+    /// Names a place in a ranking.
+    pub(super) fn place(place: usize) -> Text {
+        Text::english_or(ordinal(place), t!("ballot-rank", place))
     }
 
     /// The form's type, for the script that reads it.

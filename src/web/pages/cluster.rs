@@ -2,15 +2,17 @@
 
 use std::collections::BTreeMap;
 
-use aegis_answers::cluster::MemberState;
+use aegis_answers::cluster::{Member, MemberState};
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::{committee, node};
-use aegis_explain::{ClusterHealth, Diagnosis, Examination, Finding, sentence};
+use aegis_explain::{ClusterHealth, Diagnosis, Examination, Finding, sentence, status_name};
+use aegis_language::{Text, t};
+use aegis_ledger::Status;
 use askama::Template;
 use jiff::Timestamp;
 
 use super::live::{Live, OFTEN};
-use super::outcome::status_text;
+
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
@@ -24,7 +26,8 @@ struct ClusterPage {
     health: ClusterHealth,
     now: Moment,
     nodes: Vec<NodeRow>,
-    proposals: Vec<(String, u64)>,
+    /// The number of proposals with each status.
+    proposals: Text,
     findings: Vec<FindingRow>,
     status: ClusterStatus,
     live: Live,
@@ -32,15 +35,15 @@ struct ClusterPage {
 
 struct NodeRow {
     name: String,
-    role: String,
+    role: Text,
     mark: &'static str,
-    state: String,
+    state: Text,
     lag: String,
     address: String,
 }
 
 struct FindingRow {
-    node: String,
+    node: Text,
     problem: String,
     since: Option<Moment>,
     /// The words of the remedy, each with whether it is a command or a key.
@@ -52,7 +55,9 @@ impl From<Finding> for FindingRow {
         let remedy = sentence(&finding.remedy);
         let parts = remedy.split('`').map(str::to_owned);
         Self {
-            node: finding.node.unwrap_or_else(|| "Cluster".to_owned()),
+            node: finding
+                .node
+                .map_or_else(|| t!("cluster-cluster"), Text::verbatim),
             problem: sentence(&finding.problem).replace('`', ""),
             since: finding.since.map(Moment),
             remedy: parts.zip([false, true].into_iter().cycle()).collect(),
@@ -84,13 +89,18 @@ pub(super) async fn page(
     let Diagnosis { health, findings } = examination.diagnose();
     let nodes = status.members.iter().map(|member| NodeRow {
         name: member.name.clone(),
-        role: status_text(member.shown_role()),
+        role: role_of(member),
         mark: match member.state.known() {
             Some(MemberState::Silent) => "is late",
             Some(MemberState::Unknown) => "is off",
             _ => "is",
         },
-        state: status_text(&member.state),
+        state: match member.state.known() {
+            Some(MemberState::Leading) => t!("cluster-leading"),
+            Some(MemberState::Following) => t!("cluster-following"),
+            Some(MemberState::Silent) => t!("cluster-silent"),
+            Some(MemberState::Unknown) | None => t!("cluster-unknown"),
+        },
         lag: member
             .lag
             .map_or_else(|| "-".to_owned(), |lag| lag.to_string()),
@@ -102,12 +112,32 @@ pub(super) async fn page(
         now: Moment(now),
         findings: findings.into_iter().map(Into::into).collect(),
         nodes: nodes.collect(),
-        proposals: proposals
-            .map(|(name, count)| (name.replace('_', " "), *count))
-            .collect(),
+        proposals: Text::series(proposals.map(|(name, count)| {
+            let status = Status::ALL
+                .into_iter()
+                .find(|status| status.as_str() == name);
+            let status =
+                status.map_or_else(|| Text::untranslated(name), |it| status_name(&it.into()));
+            t!("cluster-proposals-with-status", count, status)
+        })),
         status,
         live: Live::every(OFTEN),
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Reading,
+        None,
+    ))
+}
+
+fn role_of(member: &Member) -> Text {
+    match (member.witness, member.standby, member.votes()) {
+        (true, ..) => t!("cluster-witness"),
+        (_, true, _) => t!("cluster-standby"),
+        (.., true) => t!("cluster-role-voter"),
+        (.., false) => t!("cluster-learner"),
+    }
 }

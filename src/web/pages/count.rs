@@ -6,13 +6,14 @@ use aegis_answers::proposals::{self, DocumentOption, Proposal};
 use aegis_answers::results::{self, ProposalResults};
 use aegis_answers::{governance, votes};
 use aegis_explain::results::{
-    DecidingShares, given_keys, percent, percent_beside, quorum, void_count, why_left_out, withheld,
+    DecidingShares, given_keys, percent, percent_beside, turnout, void_count, why_left_out,
+    withheld,
 };
 use aegis_explain::standing::absent_text;
 use aegis_explain::{
     ElectionFigures, Figure, FigureColumn, FigureTable, Funding, OptionCount, OptionLabels,
-    SECRET_VOTE,
 };
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::AgentId;
 use aegis_ledger::count::OptionNo;
 use askama::Template;
@@ -20,7 +21,7 @@ use askama::filters::HtmlSafe;
 
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::chart::FlowChart;
-use crate::numbers::Figures;
+
 use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::spreadsheet;
@@ -29,7 +30,6 @@ use crate::spreadsheet;
 const LEFT_OUT_SHOWN: usize = 50;
 /// The result of a budget has no votes for options that are not funded. A page counts them in votes up to this size.
 const COUNTED_HERE_MAX: u64 = 500;
-const VOTES: &str = "Votes";
 
 /// The figures of a vote.
 pub(super) struct VoteCount {
@@ -76,13 +76,16 @@ impl VoteCount {
     }
 
     /// The votes for and against and the abstentions, with a share for each.
-    fn sides(&self, heading: &str, shares: [Option<String>; 3]) -> FigureTable {
+    fn sides(&self, heading: Text, shares: [Option<Text>; 3]) -> FigureTable {
         let heads = self.results.results.breakdown;
         let heads = [heads.r#for, heads.against, heads.abstain];
         FigureTable {
-            heading: "Answer",
-            rows: ["For", "Against", "Abstain"].map(str::to_owned).into(),
-            columns: vec![column(VOTES, heads.map(Some)), column(heading, shares)],
+            heading: t!("count-answer"),
+            rows: vec![t!("side-for"), t!("side-against"), t!("side-abstain")],
+            columns: vec![
+                column(t!("count-votes"), heads.map(Some)),
+                column(heading, shares),
+            ],
         }
     }
 
@@ -90,8 +93,8 @@ impl VoteCount {
     fn deciding_sides(&self) -> CountTable {
         let shares = DecidingShares::of(&self.results);
         let heading = match shares.is_some_and(|shares| shares.is_weighted) {
-            true => "Share by weight",
-            false => "Share",
+            true => t!("count-share-weight"),
+            false => t!("count-share"),
         };
         let threshold = self.results.threshold.0;
         let written = |share| percent_beside(share, threshold);
@@ -129,31 +132,40 @@ impl VoteCount {
         options.sort_by_key(|(is_funded, votes, ..)| std::cmp::Reverse((*is_funded, *votes)));
         let currency = proposal
             .currency()
-            .map(|currency| format!("Cost in {currency}"));
-        let yes_or_no = |is_funded| Some(if is_funded { "Yes" } else { "No" });
+            .map(|currency| t!("count-cost", currency));
+        let yes_or_no = |is_funded| {
+            Some(if is_funded {
+                t!("count-yes")
+            } else {
+                t!("count-no")
+            })
+        };
         let table = FigureTable {
-            heading: "Option",
-            rows: options.iter().map(|option| option.2.clone()).collect(),
+            heading: t!("count-heading-option"),
+            rows: options.iter().map(|option| option.2.to_text()).collect(),
             columns: vec![
-                column(VOTES, options.iter().map(|option| option.1)),
+                column(t!("count-votes"), options.iter().map(|option| option.1)),
                 column(
-                    currency.as_deref().unwrap_or("Cost"),
+                    currency.unwrap_or_else(|| t!("count-heading-cost")),
                     options.iter().map(|option| option.3),
                 ),
-                column("Funded", options.iter().map(|option| yes_or_no(option.0))),
+                column(
+                    t!("count-funded"),
+                    options.iter().map(|option| yes_or_no(option.0)),
+                ),
             ],
         };
         CountTable::new(table, approvals.map(|_| 0))
     }
 }
 
-fn column<T: ToString>(heading: &str, cells: impl IntoIterator<Item = Option<T>>) -> FigureColumn {
+fn column<T: ToText>(heading: Text, cells: impl IntoIterator<Item = Option<T>>) -> FigureColumn {
     let figure = |value: T| Figure {
-        value: value.to_string(),
+        value: value.to_text(),
         gained: None,
     };
     FigureColumn {
-        heading: heading.to_owned(),
+        heading,
         cells: cells.into_iter().map(|cell| cell.map(figure)).collect(),
     }
 }
@@ -166,11 +178,11 @@ pub(super) struct CountView {
     id: String,
     table: Option<CountTable>,
     /// What has happened in each stage of the single transferable vote.
-    stages: Vec<String>,
+    stages: Vec<Text>,
     /// Sentences that name options.
-    conclusions: Vec<String>,
-    sentences: Vec<Figures>,
-    left_out: Vec<(Person, &'static str)>,
+    conclusions: Vec<Text>,
+    sentences: Vec<Text>,
+    left_out: Vec<(Person, Text)>,
     left_out_count: u64,
     pub(super) flow: Option<FlowChart>,
 }
@@ -194,25 +206,24 @@ impl CountView {
             stages: Vec::new(),
             conclusions: Vec::new(),
             sentences: Vec::new(),
-            left_out: shown.map(|(id, why)| (names.of(id), *why)).collect(),
+            left_out: shown.map(|(id, why)| (names.of(id), why.clone())).collect(),
             left_out_count: results.results.excluded,
             flow: None,
         };
         let mut sentences = Vec::from_iter(withheld(results));
         let void = void_count(results).filter(|_| count.by_option.is_some());
-        sentences.extend(void.map(str::to_owned));
+        sentences.extend(void);
         match &count.by_option {
             None => {}
             Some(OptionCount::Funded(funding)) => {
                 let approvals = approvals(api, results, &left_out).await?;
                 view.table = Some(count.budget(proposal, funding, approvals.as_ref()));
-                sentences.push(format!(
-                    "{} Every voter has a share of the budget, and an option is funded only if its supporters can still \
-                     pay for it.",
-                    funding.left()
-                ));
+                sentences.push(Text::paragraph([
+                    funding.left(),
+                    t!("count-every-voter-share"),
+                ]));
                 if approvals.is_none() {
-                    sentences.push("Only the votes of funded options are shown.".to_owned());
+                    sentences.push(t!("count-only-votes-funded"));
                 }
             }
             Some(by_option) => {
@@ -238,17 +249,18 @@ impl CountView {
         }
         let abstained = results.results.breakdown.abstain;
         let has_row = count.has_sides() || abstained == 0;
+        let chosen = results
+            .author_chose_electors
+            .then(|| t!("count-author-chose-only", voters = results.electorate_size));
         let more = [
-            Some(quorum(results).replace("elector", "voter")),
-            (!has_row).then(|| format!("{abstained} abstained.")),
-            results
-                .secret
-                .then(|| format!("The vote was {SECRET_VOTE}.")),
+            Some(Text::paragraph([Some(turnout(results)), chosen])),
+            (!has_row).then(|| t!("count-abstained", abstained)),
+            results.secret.then(|| t!("count-vote-secret-ballots")),
             absent_text(results.counting.as_ref()),
             given_keys(results),
         ];
         let sentences = sentences.into_iter().chain(more.into_iter().flatten());
-        view.sentences = sentences.map(Figures::of).collect();
+        view.sentences = sentences.map(Text::figures).collect();
         Ok(view)
     }
 
@@ -262,7 +274,7 @@ async fn left_out(
     api: &dyn Api,
     proposal: &Proposal,
     results: &ProposalResults,
-) -> Result<BTreeMap<AgentId, &'static str>, ApiError> {
+) -> Result<BTreeMap<AgentId, Text>, ApiError> {
     if results.results.excluded == 0 {
         return Ok(BTreeMap::new());
     }
@@ -280,7 +292,7 @@ async fn left_out(
 async fn approvals(
     api: &dyn Api,
     results: &ProposalResults,
-    left_out: &BTreeMap<AgentId, &'static str>,
+    left_out: &BTreeMap<AgentId, Text>,
 ) -> Result<Option<BTreeMap<String, u64>>, ApiError> {
     if results.electorate_size > COUNTED_HERE_MAX {
         return Ok(None);
@@ -318,16 +330,16 @@ async fn approvals(
 
 /// A table of figures, row by row.
 struct CountTable {
-    heading: &'static str,
-    columns: Vec<String>,
+    heading: Text,
+    columns: Vec<Text>,
     rows: Vec<CountRow>,
 }
 
 struct CountRow {
-    name: String,
+    name: Text,
     /// The length of the row's bar in percent, if it has one.
     bar: Option<String>,
-    cells: Vec<Figures>,
+    cells: Vec<Text>,
 }
 
 impl CountTable {
@@ -335,17 +347,23 @@ impl CountTable {
     fn new(table: FigureTable, bars: Option<usize>) -> Self {
         let length = |place: usize| {
             let figure = table.columns.get(bars?)?.cells.get(place)?.as_ref()?;
-            figure.value.trim_end_matches(" %").parse::<f64>().ok()
+            figure
+                .value
+                .to_string()
+                .trim_end_matches(" %")
+                .parse::<f64>()
+                .ok()
         };
         let lengths = (0..table.rows.len()).filter_map(length);
         let longest = lengths.fold(f64::MIN_POSITIVE, f64::max);
         let rows = table.rows.iter().enumerate().map(|(place, name)| {
             let cells = table.columns.iter().map(|column| {
                 let figure = column.cells.get(place).and_then(Option::as_ref);
-                figure.map_or_else(Figures::default, |figure| match &figure.gained {
-                    None => Figures::of(&figure.value),
-                    Some(gained) => Figures::of(format!("{} (+{gained})", figure.value)),
-                })
+                let cell = figure.map(|figure| match &figure.gained {
+                    None => figure.value.clone(),
+                    Some(gained) => t!("count-with-gain", votes = figure.value, gained),
+                });
+                cell.unwrap_or_default().figures()
             });
             CountRow {
                 name: name.clone(),
@@ -353,9 +371,10 @@ impl CountTable {
                 cells: cells.collect(),
             }
         });
+        let rows = rows.collect();
         Self {
             heading: table.heading,
-            rows: rows.collect(),
+            rows,
             columns: table.columns.into_iter().map(|it| it.heading).collect(),
         }
     }
@@ -371,13 +390,14 @@ pub(super) async fn csv(api: &dyn Api, id: &str) -> Result<HtmlPage, ApiError> {
             let shares = count.results.results.weighted_results;
             let shares = [shares.r#for, shares.against, shares.abstain];
             let shares = shares.map(|share| Some(percent(share.0)));
-            count.sides("Share of the voting power", shares)
+            count.sides(t!("count-share-voting-power"), shares)
         }),
     });
     let table = table.ok_or_else(|| ApiError {
         status: 404,
         code: "hidden".to_owned(),
         detail: "this vote has no count that can be shown".to_owned(),
+        reason: None,
     })?;
     Ok(HtmlPage::csv(spreadsheet::csv(&table)))
 }

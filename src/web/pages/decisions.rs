@@ -1,6 +1,7 @@
 //! The list of proposals and decisions.
 
 use aegis_answers::{proposals, spaces};
+use aegis_language::{Text, t};
 use aegis_ledger::DEFAULT_SPACE;
 use askama::Template;
 
@@ -20,7 +21,7 @@ const SHOWN: usize = 30;
 struct DecisionsPage {
     shell: Shell,
     /// The address and name of each filter, and whether it is in use.
-    filters: [(String, &'static str, bool); 2],
+    filters: [(String, Text, bool); 2],
     /// The address of the minutes.
     minutes: String,
     /// The address of the page with the reports on decisions.
@@ -77,8 +78,8 @@ pub(super) async fn page(
         .map(|cursor| address(only_open, Some(&cursor)));
     let page = DecisionsPage {
         filters: [
-            (address(false, None), "All", !only_open),
-            (address(true, None), "Open", only_open),
+            (address(false, None), t!("decisions-all"), !only_open),
+            (address(true, None), t!("decisions-open"), only_open),
         ],
         minutes: link("/minutes", &[("space", space.as_deref())]),
         outcomes: link("/outcomes", &[("space", space.as_deref())]),
@@ -88,5 +89,11 @@ pub(super) async fn page(
         next,
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Reading,
+        None,
+    ))
 }

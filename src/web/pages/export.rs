@@ -82,7 +82,13 @@ async fn render(api: &dyn Api, shell: Shell, status: u16) -> Result<HtmlPage, Ap
             .map(|rule| rule.decisions_without_ballots)
             .sum(),
     };
-    Ok(HtmlPage::render(status, &page, Script::Reading, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        status,
+        &page,
+        Script::Reading,
+        None,
+    ))
 }
 
 pub(super) async fn file(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiError> {

@@ -4,6 +4,7 @@ use aegis_answers::proposals;
 use aegis_answers::spaces;
 use aegis_answers::votes::{self, OpenVote};
 use aegis_answers::{Time, results};
+use aegis_language::{Text, t};
 use aegis_ledger::Level;
 use aegis_ledger::{Approval, Principal, ProposalNo, ProposalType, Status};
 use askama::Template;
@@ -18,9 +19,9 @@ use super::meetings::MeetingRow;
 use super::outcome::ProposalRow;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::moment::{Moment, time_left};
-use crate::numbers::Figures;
+
 use crate::page::HtmlPage;
-use crate::people::{Names, Person};
+use crate::people::Names;
 use crate::scripts::Script;
 use crate::shell::Shell;
 
@@ -35,7 +36,7 @@ const SOON: SignedDuration = SignedDuration::from_hours(24);
 #[template(path = "home.html")]
 struct HomePage {
     shell: Shell,
-    heading: String,
+    heading: Text,
     /// The earliest time at which the reader's space is deleted.
     deletion: Option<Moment>,
     /// Whether there are more open votes than the page shows.
@@ -56,15 +57,14 @@ struct HomePage {
 /// An open vote or a pending approval.
 struct WaitingVote {
     id: ProposalNo,
-    kind: &'static str,
+    kind: Text,
     title: String,
-    /// The person with whose name the summary begins.
-    person: Option<Person>,
-    summary: String,
-    progress: Figures,
+
+    summary: Text,
+    progress: Text,
     until: Option<Moment>,
     /// The time that is left, if the deadline is soon.
-    left: Option<String>,
+    left: Option<Text>,
 }
 
 /// The proposals that were decided last, for a member of a space only in that space.
@@ -140,20 +140,15 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
     let (changeable, tasks): (Vec<_>, Vec<_>) = open.iter().partition(|open| open.vote.is_some());
     let appeals = WaitingAppeals::read(api, &shell).await?;
     let heading = match (voter, tasks.len() + appeals.count()) {
-        (None, 0) => "Nothing is open for voting".to_owned(),
-        (None, _) => "Open votes".to_owned(),
-        (Some(_), 0) if has_more => "More votes are open".to_owned(),
-        (Some(_), _) if has_more => "Many things wait for you".to_owned(),
-        (Some(_), 0) => "Nothing waits for you".to_owned(),
-        (Some(_), 1) => "One thing waits for you".to_owned(),
-        (Some(_), count) => format!("{count} things wait for you"),
+        (None, 0) => t!("home-nothing-open-voting"),
+        (None, _) => t!("home-open-votes"),
+        (Some(_), 0) if has_more => t!("home-more-votes-open"),
+        (Some(_), _) if has_more => t!("home-many-things-wait-you"),
+        (Some(_), 0) => t!("home-nothing-waits-you"),
+
+        (Some(_), count) => t!("home-one-thing-waits", count),
     };
-    let names = Names::read(
-        api,
-        open.iter()
-            .filter_map(|open| summary(open, voter.is_some()).0),
-    )
-    .await?;
+    let names = Names::read(api, open.iter().map(named_in)).await?;
     let task = |open| task(open, voter.is_some(), &names, now);
     let page = HomePage {
         live: Live::every(SELDOM),
@@ -172,52 +167,64 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
         appeals,
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::KeyReminders, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::KeyReminders,
+        None,
+    ))
 }
 
-/// A sentence about an open vote, and the id of the person with whose name it begins.
-fn summary(open: &OpenVote, is_asked: bool) -> (Option<String>, String) {
+/// Returns the id of the person whom the summary of an open vote names.
+fn named_in(open: &OpenVote) -> String {
     let proposal = &open.proposal;
-    let (id, words) = match (&open.vote, &open.delegate) {
-        (Some(vote), _) => return (None, own_answer(vote, proposal)),
-        (None, Some(delegate)) => (
-            delegate.to_string(),
-            "votes for you unless you vote yourself.",
-        ),
-        (None, None) if proposal.r#type == ProposalType::Approval => {
-            let approval = serde_json::from_str::<Approval>(proposal.content.get());
-            let requester = approval.map_or_else(
-                |_| proposal.author.to_string(),
-                |approval| approval.requester,
-            );
-            match is_asked {
-                true => (requester, "asks for your approval."),
-                false => (requester, "asks for approval."),
-            }
-        }
-        (None, None) if *proposal.author == Principal::Administrator => {
-            return (None, "An administrator proposes it.".to_owned());
-        }
-        (None, None) => (proposal.author.to_string(), "proposes it."),
-    };
-    (Some(id), words.to_owned())
+    let approval = serde_json::from_str::<Approval>(proposal.content.get()).ok();
+    match (
+        &open.delegate,
+        approval.filter(|_| proposal.r#type == ProposalType::Approval),
+    ) {
+        (Some(delegate), _) => delegate.to_string(),
+        (None, Some(approval)) => approval.requester,
+        (None, None) => proposal.author.to_string(),
+    }
+}
+
+fn summary(open: &OpenVote, is_asked: bool, names: &Names) -> Text {
+    let (proposal, person) = (&open.proposal, names.of(named_in(open)));
+    match (&open.vote, proposal.r#type == ProposalType::Approval) {
+        (Some(vote), _) => own_answer(vote, proposal),
+        _ if open.delegate.is_some() => t!("home-votes-you-unless", delegate = person),
+        (_, true) if is_asked => t!("home-asks-your-approval", person),
+        (_, true) => t!("home-asks-approval", person),
+        _ if *proposal.author == Principal::Administrator => t!("home-administrator-proposes"),
+        _ => t!("home-proposes", person),
+    }
 }
 
 fn task(open: &OpenVote, is_asked: bool, names: &Names, now: Timestamp) -> WaitingVote {
     let proposal = &open.proposal;
     let is_approval = proposal.r#type == ProposalType::Approval;
-    let until = proposal.state.voting_deadline.map(Time::timestamp);
-    let (person, summary) = summary(open, is_asked);
+    // A vote in a meeting ends after its last call, long before its deadline.
+    let in_meeting = proposal.state.in_meeting.is_some();
+    let until = proposal
+        .state
+        .voting_deadline
+        .filter(|_| !in_meeting)
+        .map(Time::timestamp);
     let voted = proposal.state.votes.total;
     WaitingVote {
         id: *proposal.proposal_id,
-        kind: if is_approval { "Approval" } else { "Vote" },
+        kind: match (is_approval, in_meeting) {
+            (true, _) => t!("home-approval"),
+            (false, true) => t!("home-vote-now-meeting"),
+            (false, false) => t!("home-kind-vote"),
+        },
         title: proposal.title.clone(),
-        person: person.map(|id| names.of(id)),
-        summary,
+        summary: summary(open, is_asked, names),
         progress: match proposal.state.electorate_size {
-            Some(size) => Figures::of(format!("{voted} of {size} have voted")),
-            None => Figures::default(),
+            Some(size) => t!("home-voted", voted, size).figures(),
+            None => Text::default(),
         },
         until: until.map(Moment),
         left: until

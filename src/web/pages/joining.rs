@@ -1,6 +1,7 @@
 //! Joining with an invitation or a recovery code, and the keys of a member.
 
 use aegis_answers::agents::{self, Agent};
+use aegis_language::{Text, t};
 use askama::Template;
 
 use crate::api::{Api, ApiError, read_if_visible};
@@ -43,7 +44,13 @@ pub(super) fn join(shell: Shell, request: &BrowserRequest<'_>) -> HtmlPage {
         registrar,
         recovers: request.path == "recover",
     };
-    HtmlPage::render(200, &page, Script::Joining, registrar.origin.as_deref())
+    HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Joining,
+        registrar.origin.as_deref(),
+    )
 }
 
 /// The registrar that the address of a page names. A node does not know it.
@@ -110,7 +117,13 @@ pub(super) async fn keys(
         shell,
     };
     let origin = registrar.origin.as_deref();
-    Ok(HtmlPage::render(200, &page, script, origin))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        script,
+        origin,
+    ))
 }
 
 /// The page that makes and shows a recovery code.
@@ -126,7 +139,18 @@ pub(super) async fn code(
         shell,
     };
     let origin = registrar.origin.as_deref();
-    Ok(HtmlPage::render(200, &page, Script::RecoveryCode, origin))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::RecoveryCode,
+        origin,
+    ))
+}
+
+/// Stands for the name of a device, until a script fills it in.
+fn unnamed_device() -> Text {
+    t!("joining-key").within("b", &[("data-fill", "device"), ("dir", "auto")])
 }
 
 #[cfg(test)]

@@ -6,6 +6,7 @@
 
 use std::time::Duration;
 
+use aegis_language::{Text, t};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
@@ -41,9 +42,9 @@ pub(super) struct PartsFeed {
 pub(super) struct PageStage {
     pub(super) name: String,
     /// Tells the reader that the stage has ended.
-    pub(super) news: &'static str,
+    pub(super) news: Text,
     /// The text of the link that loads the page again.
-    pub(super) link: &'static str,
+    pub(super) link: Text,
 }
 
 impl Live {
@@ -57,11 +58,11 @@ impl Live {
 
 impl PageStage {
     /// A stage whose end can have several reasons.
-    pub(super) const fn new(name: String) -> Self {
+    pub(super) fn new(name: String) -> Self {
         Self {
             name,
-            news: "Something has changed.",
-            link: "Show what is new",
+            news: t!("live-something-changed"),
+            link: t!("live-show-what-new"),
         }
     }
 }

@@ -40,5 +40,11 @@ pub(super) async fn page(
         shell,
         own,
     };
-    Ok(HtmlPage::render(status, &page, Script::Look, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        status,
+        &page,
+        Script::Look,
+        None,
+    ))
 }

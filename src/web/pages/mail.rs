@@ -22,5 +22,11 @@ pub(super) fn page(shell: Shell, request: &BrowserRequest<'_>) -> HtmlPage {
         shell,
         registrar: &address,
     };
-    HtmlPage::render(200, &page, Script::Mail, origin.as_deref())
+    HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Mail,
+        origin.as_deref(),
+    )
 }

@@ -6,11 +6,12 @@ mod inviting;
 mod member;
 
 use aegis_answers::people::{self, Group, NamedAgent};
+use aegis_language::{Text, t};
 use aegis_ledger::{Name, Role, Standing};
 use askama::Template;
 
 use crate::api::{Api, ApiError, read_if_visible, visible_items};
-use crate::numbers::grouped;
+
 use crate::page::HtmlPage;
 use crate::people::Person;
 use crate::picker::{Picker, search_words};
@@ -60,27 +61,27 @@ const fn acting_script(shell: &Shell) -> Script {
 }
 
 /// The name of a role, and what it allows.
-const fn role_words(role: Role) -> (&'static str, &'static str) {
+fn role_words(role: Role) -> (Text, Text) {
     match role {
-        Role::Reader => ("Reader", "reads, but cannot vote or propose"),
-        Role::Member => ("Member", "votes and proposes"),
-        Role::Manager => ("Manager", "also invites people and manages groups"),
-        Role::Owner => ("Owner", "also gives roles and removes members"),
+        Role::Reader => (t!("member-reader"), t!("member-reads-but-cannot")),
+        Role::Member => (t!("member-member"), t!("member-votes-proposes")),
+        Role::Manager => (t!("member-manager"), t!("member-also-invites-people")),
+        Role::Owner => (t!("member-owner"), t!("member-also-gives-roles")),
     }
 }
 
 /// A member's role, and what limits it.
-fn standing(agent: &NamedAgent) -> String {
+fn standing(agent: &NamedAgent) -> Text {
     let role = match agent.role.known() {
-        Some(role) => role_words(role).0.to_owned(),
-        None => agent.role.to_string(),
+        Some(role) => role_words(role).0,
+        None => Text::untranslated(&agent.role),
     };
     match agent.status.known() {
         Some(Standing::Active) => role,
-        Some(Standing::Restricted) => format!("{role}, may not propose"),
-        Some(Standing::Quarantined | Standing::Escalated) => format!("{role}, suspended"),
-        Some(Standing::Removed | Standing::Terminated) => "No longer a member".to_owned(),
-        None => format!("{role}, {}", agent.status),
+        Some(Standing::Restricted) => t!("member-may-not-propose", role),
+        Some(Standing::Quarantined | Standing::Escalated) => t!("member-suspended", role),
+        Some(Standing::Removed | Standing::Terminated) => t!("member-no-longer-member"),
+        None => Text::series([role, Text::untranslated(&agent.status)]),
     }
 }
 
@@ -89,11 +90,11 @@ fn standing(agent: &NamedAgent) -> String {
 struct MembersPage {
     shell: Shell,
     selection: MemberSelection,
-    count: String,
+    count: Text,
     members: Vec<NamedAgent>,
     has_groups: bool,
     has_weights: bool,
-    about_weights: Option<String>,
+    about_weights: Option<Text>,
     groups: Vec<Group>,
     next: Option<String>,
     /// `None` unless the reader is a member of this space.
@@ -126,12 +127,12 @@ impl MemberSelection {
 }
 
 impl MembersPage {
-    fn filters(&self) -> Vec<(String, (String, bool))> {
+    fn filters(&self) -> Vec<(Text, (String, bool))> {
         let groups = self.groups.iter().map(|group| {
-            let name = format!("{} ({})", group.name, group.members);
+            let name = Text::verbatim(format_args!("{} ({})", group.name, group.members));
             (name, self.selection.filter(Some(&group.name)))
         });
-        let all = ("Everybody".to_owned(), self.selection.filter(None));
+        let all = (t!("member-everybody"), self.selection.filter(None));
         std::iter::once(all).chain(groups).collect()
     }
 }
@@ -179,10 +180,9 @@ async fn list(
     };
     let page = MembersPage {
         count: match total {
-            0 if selection.words.is_empty() => "There is nobody here that you can see.".to_owned(),
-            0 => "Nobody has this name.".to_owned(),
-            1 => "1 member".to_owned(),
-            _ => format!("{} members", grouped(&total.to_string())),
+            0 if selection.words.is_empty() => t!("member-there-nobody-here"),
+            0 => t!("member-nobody-name"),
+            count => t!("member-count", count).figures(),
         },
         next: cursor.map(|cursor| selection.address(selection.group.as_ref(), Some(&cursor))),
         has_groups: members.iter().any(|member| !member.groups.is_empty()),
@@ -198,5 +198,11 @@ async fn list(
         Some(own) if !own.given.is_empty() => acting_script(&page.shell),
         _ => Script::Reading,
     };
-    Ok(HtmlPage::render(200, &page, script, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        script,
+        None,
+    ))
 }

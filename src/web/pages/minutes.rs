@@ -4,6 +4,7 @@ mod evidence;
 
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results;
+use aegis_language::Text;
 use aegis_ledger::{ProposalNo, ProposalType};
 use askama::Template;
 use jiff::civil::Date;
@@ -56,6 +57,21 @@ struct MinutesItem {
     participants: Participants,
     /// `None` unless the result is certified.
     entry: Option<AuditEntry>,
+}
+
+impl MinutesItem {
+    /// Returns the path of the decision, which a script turns into its whole address.
+    fn address(&self) -> Text {
+        let path = Text::verbatim(format_args!("/{}", self.id));
+        path.within(
+            "bdi",
+            &[
+                ("class", "words"),
+                ("translate", "no"),
+                ("data-address", ""),
+            ],
+        )
+    }
 }
 
 /// Whole days in the reader's time zone.
@@ -196,7 +212,13 @@ pub(super) async fn page(
         earlier,
         bundles,
     };
-    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Reading,
+        None,
+    ))
 }
 
 #[cfg(test)]
@@ -211,6 +233,7 @@ mod tests {
             query,
             reader: None,
             signs: false,
+            language: aegis_language::Language::ENGLISH,
             form: None,
         };
         Period::parse(&request, "2027-03-31T23:30:00Z".parse().unwrap())

@@ -3,7 +3,8 @@
 use aegis_answers::proposals::{Proposal, ProposalCore, ProposalState};
 use aegis_answers::results::{self, ProposalResults};
 use aegis_answers::{Raw, Target, Time};
-use aegis_explain::{capitalised, outcome_text};
+use aegis_explain::outcome_text;
+use aegis_language::{Language, Text};
 use aegis_ledger::{Outcome, Principal, Statement};
 use askama::Template;
 use bytes::Bytes;
@@ -32,12 +33,15 @@ pub struct MirrorShell {
     pub confirmed_at: Option<Timestamp>,
     /// Alarms that every reader must see.
     pub warnings: Vec<MirrorNotice>,
+    pub language: Language,
+    /// The query of the page's address, which stays when the reader chooses another language.
+    pub query: String,
 }
 
 /// A sentence, and the address of what proves it.
 #[derive(Clone, Debug)]
 pub struct MirrorNotice {
-    pub text: String,
+    pub text: Text,
     pub proof: Option<String>,
 }
 
@@ -46,7 +50,7 @@ pub struct MirrorNotice {
 pub struct MirroredClosing {
     pub statement: Statement,
     /// The error is a sentence that says why there is no text.
-    pub proven: Result<ProvenResult, &'static str>,
+    pub proven: Result<ProvenResult, Text>,
 }
 
 /// What a recount has proven.
@@ -65,9 +69,9 @@ pub struct ProvenResult {
 pub struct MirrorFacts {
     pub alarms: Vec<MirrorNotice>,
     /// Names, each with its value.
-    pub facts: Vec<(&'static str, String)>,
+    pub facts: Vec<(Text, Text)>,
     /// The address and the state of each neighbour.
-    pub neighbours: Vec<(String, String)>,
+    pub neighbours: Vec<(String, Text)>,
     /// The decisions that a restore has lost.
     pub lost: Vec<MirrorNotice>,
 }
@@ -116,7 +120,7 @@ impl ProvenResult {
 fn certified_mark(statement: &Statement) -> StateMark {
     match statement.outcome {
         outcome @ (Outcome::Contested | Outcome::Sealed) => {
-            StateMark::waiting(capitalised(&outcome_text(outcome)))
+            StateMark::waiting(outcome_text(outcome).capitalised())
         }
         outcome => StateMark::of(&outcome.status().into()),
     }
@@ -142,7 +146,7 @@ struct ClosingRow {
     mark: StateMark,
     closed_at: Moment,
     round: u32,
-    summary: String,
+    summary: Text,
 }
 
 #[derive(Template)]
@@ -155,7 +159,7 @@ struct MirrorResultPage<'p> {
     closed_at: Moment,
     /// The end of the time for appeals, if there is one.
     final_after: Option<Moment>,
-    texts: Result<RecountedTexts, &'static str>,
+    texts: Result<RecountedTexts, Text>,
     /// The addresses of the certificate and the bundle.
     certificate: String,
     bundle: String,
@@ -184,8 +188,8 @@ struct MirrorStatusPage<'p> {
 #[template(path = "mirror-problem.html")]
 struct MirrorProblemPage<'p> {
     shell: &'p MirrorShell,
-    heading: &'p str,
-    detail: &'p str,
+    heading: Text,
+    detail: Text,
 }
 
 impl MirrorShell {
@@ -207,7 +211,7 @@ impl MirrorShell {
                     let summary = summary(&proposal, count.as_ref());
                     (proposal.core.title, summary)
                 }
-                Err(why) => (statement.proposal.to_string(), (*why).to_owned()),
+                Err(why) => (statement.proposal.to_string(), why.clone()),
             };
             rows.push(ClosingRow {
                 address: address(statement),
@@ -220,7 +224,7 @@ impl MirrorShell {
         }
         let shell = self;
         let page = MirrorListPage { shell, rows, older };
-        Ok(HtmlPage::without_script(200, &page))
+        Ok(HtmlPage::without_script(self.language, 200, &page))
     }
 
     /// The page of a closing, with the addresses of its certificate and its bundle. `others` are the other closings of its
@@ -241,7 +245,7 @@ impl MirrorShell {
                 let texts = RecountedTexts::read(proven, &proposal, statement).await?;
                 (proposal.core.title, Ok(texts))
             }
-            Err(why) => (statement.proposal.to_string(), Err(*why)),
+            Err(why) => (statement.proposal.to_string(), Err(why.clone())),
         };
         let other = |other| (address(other), other.round, certified_mark(other));
         let has_window = statement.final_after > statement.closed_at;
@@ -258,24 +262,24 @@ impl MirrorShell {
             others: others.iter().map(other).collect(),
             is_replaced: others.iter().any(|it| it.ordinal > statement.ordinal),
         };
-        Ok(HtmlPage::without_script(200, &page))
+        Ok(HtmlPage::without_script(self.language, 200, &page))
     }
 
     /// The page about the mirror itself.
     #[must_use]
     pub fn status(&self, state: &MirrorFacts) -> HtmlPage {
-        HtmlPage::without_script(200, &MirrorStatusPage { shell: self, state })
+        HtmlPage::without_script(self.language, 200, &MirrorStatusPage { shell: self, state })
     }
 
     /// A page that says why there is no other.
     #[must_use]
-    pub fn problem(&self, status: u16, heading: &str, detail: &str) -> HtmlPage {
+    pub fn problem(&self, status: u16, heading: Text, detail: Text) -> HtmlPage {
         let page = MirrorProblemPage {
             shell: self,
             heading,
             detail,
         };
-        HtmlPage::without_script(status, &page)
+        HtmlPage::without_script(self.language, status, &page)
     }
 
     fn synced(&self) -> Option<Moment> {

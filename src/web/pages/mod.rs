@@ -30,6 +30,7 @@ mod proof;
 mod proposal;
 mod proposing;
 mod questions;
+mod refusal;
 mod report;
 mod result;
 mod search;
@@ -40,7 +41,8 @@ mod text;
 mod voters;
 
 use aegis_answers::{node, proposals};
-use aegis_explain::sentence;
+
+use aegis_language::{Text, t};
 use aegis_ledger::{ProposalType, Step};
 use askama::Template;
 
@@ -53,10 +55,13 @@ use crate::scripts::Script;
 use crate::shell::{MenuPlace, Shell};
 pub use mirrored::{MirrorFacts, MirrorNotice, MirrorShell, MirroredClosing, ProvenResult};
 pub use progress::progress;
-pub use signed_form::SignedForm;
+pub use signed_form::{FormRefusal, SignedForm};
 
 /// Renders the page at an address. Returns `None` if there is none.
 pub async fn respond(api: &dyn Api, request: BrowserRequest<'_>) -> Option<HtmlPage> {
+    if request.path == "refusal" {
+        return Some(refusal::part(&request));
+    }
     let (first, second) = match request.path.split_once('/') {
         Some((first, second)) => (first, Some(second)),
         None => (request.path, None),
@@ -161,17 +166,17 @@ async fn recognise_reader(api: &dyn Api, shell: &mut Shell) -> Result<(), ApiErr
 }
 
 /// Renders the page for something that the cluster or the server has refused to do.
-pub async fn refused(api: &dyn Api, request: BrowserRequest<'_>, reason: &str) -> HtmlPage {
+pub async fn refused(api: &dyn Api, request: BrowserRequest<'_>, why: &FormRefusal) -> HtmlPage {
     let status = read(api, node::STATUS.target()).await.ok();
     let shell = Shell::new(status.as_ref(), &request, MenuPlace::Elsewhere);
     let page = ProblemPage {
         shell,
-        heading: "This was not accepted",
-        detail: sentence(reason),
+        heading: t!("page-not-accepted"),
+        detail: why.sentence(),
         retries: false,
         typed: signed_form::field(request.form.unwrap_or_default(), "reason"),
     };
-    HtmlPage::render(409, &page, Script::Reading, None)
+    HtmlPage::render(page.shell.language, 409, &page, Script::Reading, None)
 }
 
 /// Whether a text has the form of a proposal's id, like `prop_17`.
@@ -197,8 +202,8 @@ async fn about_proposal(api: &dyn Api, mut shell: Shell, id: &str) -> Result<Htm
 #[template(path = "problem.html")]
 struct ProblemPage {
     shell: Shell,
-    heading: &'static str,
-    detail: String,
+    heading: Text,
+    detail: Text,
     retries: bool,
     /// The text in the form that was refused.
     typed: Option<String>,
@@ -209,29 +214,24 @@ fn problem(shell: Shell, error: &ApiError) -> HtmlPage {
     let (status, heading, detail, retries) = match error.status {
         401 | 403 | 404 => (
             404,
-            "There is nothing here that you can see",
-            "If a link brought you here, open it in the browser in which you joined.".to_owned(),
+            t!("page-there-nothing-here"),
+            t!("page-if-link-brought"),
             false,
         ),
-        410 => (410, "This was deleted", sentence(&error.detail), false),
+        410 => (410, t!("page-deleted"), error.sentence(), false),
         502..=504 => (
             503,
-            "The cluster cannot answer now",
-            "It may be choosing a leader. Nothing is lost.".to_owned(),
+            t!("page-cluster-cannot-answer-now"),
+            t!("page-may-choosing-leader"),
             true,
         ),
         429 => (
             429,
-            "Too many requests came from you",
-            "Wait a moment.".to_owned(),
+            t!("page-too-many-requests"),
+            t!("page-wait-moment"),
             true,
         ),
-        status => (
-            status,
-            "This page cannot be shown",
-            sentence(&error.detail),
-            true,
-        ),
+        status => (status, t!("page-page-cannot-shown"), error.sentence(), true),
     };
     let page = ProblemPage {
         shell,
@@ -240,5 +240,5 @@ fn problem(shell: Shell, error: &ApiError) -> HtmlPage {
         retries,
         typed: None,
     };
-    HtmlPage::render(status, &page, Script::Reading, None)
+    HtmlPage::render(page.shell.language, status, &page, Script::Reading, None)
 }

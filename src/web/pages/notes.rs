@@ -40,7 +40,7 @@ pub(super) struct Note {
 }
 
 struct QuotedPassage {
-    field: &'static str,
+    field: DraftField,
     start: usize,
     end: usize,
     /// Empty if the passage was deleted.
@@ -48,7 +48,7 @@ struct QuotedPassage {
 }
 
 pub(super) struct ShownSuggestion {
-    field: &'static str,
+    field: DraftField,
     status: Extensible<SuggestionStatus>,
     changes: Vec<ChangeExcerpt>,
 }
@@ -83,12 +83,12 @@ impl HtmlSafe for Supporters {}
 struct DraftChars([Vec<char>; 3]);
 
 impl DraftChars {
-    fn of(&self, field: DraftField) -> (&'static str, &[char]) {
+    fn of(&self, field: DraftField) -> &[char] {
         let [title, text, options] = &self.0;
         match field {
-            DraftField::Title => ("title", title),
-            DraftField::Text => ("text", text),
-            DraftField::Options => ("options", options),
+            DraftField::Title => title,
+            DraftField::Text => text,
+            DraftField::Options => options,
         }
     }
 }
@@ -103,7 +103,7 @@ impl Note {
         let comments = draft.comments.iter().map(|comment| {
             let mut note = Self::of_comment(comment, names);
             note.passage = comment.passage.map(|passage| {
-                let (field, text) = texts.of(passage.field);
+                let (field, text) = (passage.field, texts.of(passage.field));
                 QuotedPassage {
                     field,
                     start: passage.start,
@@ -136,7 +136,7 @@ impl Note {
     }
 
     fn of_suggestion(suggestion: &Suggestion, texts: &DraftChars, names: &Names) -> Self {
-        let (field, text) = texts.of(suggestion.field);
+        let (field, text) = (suggestion.field, texts.of(suggestion.field));
         let splices = &suggestion.splices;
         let together = match splices.len() > CHANGES_APART_MAX {
             true => splices.len(),
@@ -225,6 +225,15 @@ impl Supporters {
     }
 }
 
+/// Returns the name of a field in the form of a draft.
+const fn name_of(field: DraftField) -> &'static str {
+    match field {
+        DraftField::Title => "title",
+        DraftField::Text => "text",
+        DraftField::Options => "options",
+    }
+}
+
 /// The body of the request that deletes a note or a kept copy.
 pub(super) fn deletion(id: &str) -> String {
     json!({"comment": id}).to_string()
@@ -256,8 +265,8 @@ pub(super) fn render(
     request: &BrowserRequest<'_>,
 ) -> HtmlPage {
     match request.parameter("parts") {
-        Some(_) => HtmlPage::bare(page),
-        None => HtmlPage::render(200, page, script, None),
+        Some(_) => HtmlPage::bare(request.language, page),
+        None => HtmlPage::render(request.language, 200, page, script, None),
     }
 }
 

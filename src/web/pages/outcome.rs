@@ -1,11 +1,10 @@
 //! Says in a few words where a proposal stands, and how it ended.
 
-use std::fmt::Display;
-
+use aegis_answers::Extensible;
 use aegis_answers::proposals::Proposal;
-use aegis_answers::{Extensible, Time};
-use aegis_explain::results::{ABSTENTIONS_LEFT_OUT, support, tie};
-use aegis_explain::{ElectionOutcome, capitalised, joined, sentence};
+use aegis_explain::results::{brief_support, is_tie_approved};
+use aegis_explain::{ElectionOutcome, name_list, status_name};
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{Outcome, ProposalType, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -13,7 +12,7 @@ use askama::filters::HtmlSafe;
 use super::count::VoteCount;
 use crate::api::{Api, ApiError};
 use crate::moment::Moment;
-use crate::numbers::Figures;
+
 use crate::people::{Names, Person};
 
 /// A state as a shape and a word.
@@ -24,56 +23,57 @@ use crate::people::{Names, Person};
 )]
 pub(super) struct StateMark {
     class: &'static str,
-    words: String,
+    words: Text,
 }
 
 /// A template escapes its own values.
 impl HtmlSafe for StateMark {}
 
 impl StateMark {
-    pub(super) fn good(words: impl Into<String>) -> Self {
+    pub(super) const fn good(words: Text) -> Self {
         Self::new("is", words)
     }
 
-    pub(super) fn bad(words: impl Into<String>) -> Self {
+    pub(super) const fn bad(words: Text) -> Self {
         Self::new("is no", words)
     }
 
-    pub(super) fn waiting(words: impl Into<String>) -> Self {
+    pub(super) const fn waiting(words: Text) -> Self {
         Self::new("is off", words)
     }
 
-    fn doubtful(words: impl Into<String>) -> Self {
+    const fn doubtful(words: Text) -> Self {
         Self::new("is late", words)
     }
 
-    fn new(class: &'static str, words: impl Into<String>) -> Self {
-        let words = words.into();
+    const fn new(class: &'static str, words: Text) -> Self {
         Self { class, words }
     }
 
     /// Like [`Self::of`], but a vote between options approves nothing.
     fn of_proposal(proposal: &Proposal) -> Self {
-        let mut mark = Self::of(&proposal.status);
-        if !proposal.options().is_empty() {
-            mark.words = mark.words.replace("Approved", "Decided");
+        match &proposal.status {
+            status if proposal.options().is_empty() || !is_approved(status) => Self::of(status),
+            status if *status == Status::Appealed => {
+                Self::doubtful(t!("outcome-decided-under-appeal"))
+            }
+            _ => Self::good(t!("outcome-decided")),
         }
-        mark
     }
 
     /// Names a status as members would. The steps after an approval are all "Approved" to them.
     pub(super) fn of(status: &Extensible<Status>) -> Self {
         match status.known() {
-            Some(Status::Draft | Status::Review) => Self::waiting("Not open yet"),
-            Some(Status::Voting) => Self::waiting("Open"),
-            Some(Status::Appealed) => Self::doubtful("Approved, under appeal"),
-            _ if is_approved(status) => Self::good("Approved"),
-            Some(Status::Escalated) => Self::doubtful("With the arbiter"),
-            Some(Status::Halted) => Self::doubtful("Stopped for review"),
-            Some(Status::NoQuorum) => Self::bad("Too few voted"),
-            Some(Status::NoConsensus) => Self::bad("No decision"),
-            Some(Status::Expired) => Self::bad("Never opened"),
-            _ => Self::bad(status_text(status)),
+            Some(Status::Draft | Status::Review) => Self::waiting(t!("outcome-not-open-yet")),
+            Some(Status::Voting) => Self::waiting(t!("outcome-is-open")),
+            Some(Status::Appealed) => Self::doubtful(t!("outcome-approved-under-appeal")),
+            _ if is_approved(status) => Self::good(t!("outcome-approved")),
+            Some(Status::Escalated) => Self::doubtful(t!("outcome-arbiter")),
+            Some(Status::Halted) => Self::doubtful(t!("outcome-stopped-review")),
+            Some(Status::NoQuorum) => Self::bad(t!("outcome-too-few-voted")),
+            Some(Status::NoConsensus) => Self::bad(t!("outcome-no-decision")),
+            Some(Status::Expired) => Self::bad(t!("outcome-never-opened")),
+            _ => Self::bad(status_name(status).capitalised()),
         }
     }
 }
@@ -92,11 +92,6 @@ pub(super) fn is_approved(status: &Extensible<Status>) -> bool {
     )
 }
 
-/// Writes a status like `no_quorum` for people.
-pub(super) fn status_text(status: impl Display) -> String {
-    capitalised(&status.to_string().replace('_', " "))
-}
-
 /// The outcome at the top of a result.
 #[derive(Template)]
 #[template(
@@ -108,8 +103,8 @@ pub(super) fn status_text(status: impl Display) -> String {
 pub(super) struct Headline {
     mark: StateMark,
     /// Sentences that name options.
-    options: Vec<String>,
-    why: Vec<Figures>,
+    options: Vec<Text>,
+    why: Vec<Text>,
 }
 
 /// A template escapes its own values.
@@ -125,7 +120,7 @@ impl Headline {
             options = more;
             match proposal.status.known() {
                 Some(Status::Cancelled) => options.clear(),
-                _ if is_appealed => mark.words = format!("{words}, under appeal"),
+                _ if is_appealed => mark.words = t!("outcome-under-appeal", words),
                 _ => mark.words = words,
             }
         }
@@ -133,61 +128,72 @@ impl Headline {
         Self {
             mark,
             options,
-            why: why.map(|why| Figures::of(sentence(&why))).collect(),
+            why: why.map(|why| why.sentence().figures()).collect(),
         }
     }
 }
 
 /// Says which options a vote has chosen, or left tied: in a few words, and in sentences if there is more to say.
-fn chosen(proposal: &Proposal, count: Option<&VoteCount>) -> Option<(String, Vec<String>)> {
+fn chosen(proposal: &Proposal, count: Option<&VoteCount>) -> Option<(Text, Vec<Text>)> {
     if let Some(election) = ElectionOutcome::of(proposal) {
         return Some(election.headline());
     }
     let funded = count.and_then(VoteCount::funded);
     let funded = funded.filter(|_| outcome_of(proposal) == Some(Outcome::Approved))?;
-    let words = format!("{} of {} funded", funded.len(), proposal.options().len());
-    Some((words, vec![format!("Funded: {}.", joined(&funded))]))
+    let words = t!(
+        "outcome-funded",
+        funded = funded.len(),
+        options = proposal.options().len()
+    );
+    Some((
+        words,
+        vec![t!("outcome-funded-names", names = name_list(&funded))],
+    ))
 }
 
 fn outcome_of(proposal: &Proposal) -> Option<Outcome> {
     proposal.state.outcome.as_ref()?.known()
 }
 
-fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<String> {
+fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<Text> {
     let outcome = outcome_of(proposal);
     let reason = match outcome {
-        Some(Outcome::NoQuorum) => "nothing is decided",
-        Some(Outcome::Escalated) => "the vote did not decide, so an arbiter does",
-        Some(Outcome::Halted) => "too many votes are in doubt, so an administrator reviews them",
-        Some(Outcome::Expired) => "the time was over before voting opened",
-        Some(Outcome::Contested) => "the count has left out votes",
-        Some(Outcome::Approved) if proposal.status == Status::Cancelled => "it was approved first",
-        Some(Outcome::NoConsensus) if !proposal.state.run_off.is_empty() => {
-            "no option has the majority that it needs"
+        Some(Outcome::NoQuorum) => t!("outcome-nothing-decided"),
+        Some(Outcome::Escalated) => t!("outcome-vote-did-not"),
+        Some(Outcome::Halted) => t!("outcome-too-many-votes"),
+        Some(Outcome::Expired) => t!("outcome-time-over-before"),
+        Some(Outcome::Contested) => t!("outcome-count-left-out-votes"),
+        Some(Outcome::Approved) if proposal.status == Status::Cancelled => {
+            t!("outcome-approved-first")
         }
-        Some(Outcome::Rejected)
-            if proposal
-                .state
-                .counting
-                .as_ref()
-                .is_some_and(|it| it.none_of_these) =>
-        {
-            "nobody is elected"
-        }
+        _ if let Some(reason) = why_nobody_is_elected(proposal) => reason,
         Some(Outcome::Approved | Outcome::Rejected | Outcome::NoConsensus) => {
             let results = count.map(|count| &count.results);
             let sides = results.filter(|results| !results.hidden && proposal.options().is_empty());
-            let tie = sides.and_then(|results| tie(results, outcome));
-            let tie = tie.map(|tie| tie.replace('`', ""));
-            let support = sides.map(|results| match results.results.breakdown.abstain {
-                0 => support(results).replace(ABSTENTIONS_LEFT_OUT, ""),
-                _ => support(results),
-            });
+            let tie = sides
+                .and_then(|results| is_tie_approved(results, outcome))
+                .map(|is_approved| match is_approved {
+                    true => t!("outcome-against-equal-tie"),
+                    false => t!("outcome-against-equal-tie-does"),
+                });
+            let support = sides.map(brief_support);
             return support.into_iter().chain(tie).collect();
         }
         _ => return Vec::new(),
     };
-    vec![reason.to_owned()]
+    vec![reason]
+}
+
+fn why_nobody_is_elected(proposal: &Proposal) -> Option<Text> {
+    let state = &proposal.state;
+    let has_none = state.counting.as_ref().is_some_and(|it| it.none_of_these);
+    match outcome_of(proposal)? {
+        Outcome::NoConsensus if !state.run_off.is_empty() => {
+            Some(t!("outcome-no-option-majority-needs"))
+        }
+        Outcome::Rejected if has_none => Some(t!("outcome-nobody-elected-no")),
+        _ => None,
+    }
 }
 
 /// A proposal in a list.
@@ -198,9 +204,9 @@ pub(super) struct ProposalRow {
     title: String,
     author: Person,
     mark: StateMark,
-    /// A time, and the word before it.
-    at: Option<(&'static str, Moment)>,
-    summary: String,
+    /// The time at which the proposal has closed, closes or opens.
+    at: Option<Text>,
+    summary: Text,
 }
 
 /// A template escapes its own values.
@@ -225,7 +231,7 @@ impl ProposalRow {
                 id: proposal.proposal_id.to_string(),
                 author: names.of(&proposal.author),
                 mark: StateMark::of_proposal(&proposal),
-                at: time_of(&proposal).map(|(word, time)| (word, time.into())),
+                at: time_of(&proposal),
                 summary: summary(&proposal, count.as_ref()),
                 title: proposal.core.title,
             });
@@ -234,29 +240,36 @@ impl ProposalRow {
     }
 }
 
-fn time_of(proposal: &Proposal) -> Option<(&'static str, Time)> {
+fn time_of(proposal: &Proposal) -> Option<Text> {
     let state = &proposal.state;
     match (state.closed_at, state.voting_opened_at) {
-        (Some(closed), _) => Some(("", closed)),
-        (None, Some(_)) => Some(("Until ", state.voting_deadline?)),
-        (None, None) => Some(("Opens ", state.opens_at?)),
+        (Some(closed), _) => Some(Moment::from(closed).to_text()),
+        (None, Some(_)) if state.in_meeting.is_some() => None,
+        (None, Some(_)) => Some(t!(
+            "outcome-until",
+            until = Moment::from(state.voting_deadline?)
+        )),
+        (None, None) => Some(t!("outcome-opens", opens = Moment::from(state.opens_at?))),
     }
 }
 
 /// Sums up a result in a sentence. Empty if there is none yet.
-pub(super) fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> String {
+pub(super) fn summary(proposal: &Proposal, count: Option<&VoteCount>) -> Text {
     if let Some(election) = ElectionOutcome::of(proposal) {
-        return election.sentences().join(" ");
+        return Text::paragraph(election.sentences());
+    }
+    if let Some(reason) = why_nobody_is_elected(proposal) {
+        return reason.sentence();
     }
     let votes = &proposal.state.votes;
     let (favour, against) = (votes.heads.r#for, votes.heads.against);
     match chosen(proposal, count) {
-        _ if proposal.state.outcome.is_none() || votes.total == 0 => String::new(),
-        Some((_, more)) => more.join(" "),
+        _ if proposal.state.outcome.is_none() || votes.total == 0 => Text::default(),
+        Some((_, more)) => Text::paragraph(more),
         None if proposal.r#type == ProposalType::Approval => {
-            format!("{favour} approved, {against} refused.")
+            t!("outcome-approved-refused", favour, against)
         }
-        None if favour + against > 0 => format!("{favour} for, {against} against."),
-        None => format!("{} voted.", votes.total),
+        None if favour + against > 0 => t!("outcome-against", favour, against),
+        None => t!("outcome-voted", total = votes.total),
     }
 }

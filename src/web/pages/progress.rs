@@ -8,6 +8,7 @@ use aegis_answers::results;
 use aegis_crypto::Digest;
 use aegis_explain::meeting::attendance;
 use aegis_explain::standing::HoldProgress;
+use aegis_language::{Language, Text, t};
 use aegis_ledger::EarlyClose;
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -18,8 +19,8 @@ use super::live::{Live, PageStage, PartsFeed};
 use super::signed::parse;
 use super::voters::{LISTED_MAX, Voters};
 use crate::api::{Api, ApiError, read};
-use crate::moment::{Moment, TimeLeft, time_left};
-use crate::numbers::Figures;
+use crate::moment::{Moment, time_left, time_left_in_meeting};
+use crate::numbers::figure;
 use crate::page::HtmlPage;
 use crate::people::Person;
 
@@ -37,7 +38,7 @@ const SQUARE: usize = 25;
 pub(super) struct VotingProgress {
     pub(super) live: Live,
     /// Says how much time is left.
-    pub(super) left: TimeLeft,
+    pub(super) left: Text,
     pub(super) turnout: Turnout,
     pub(super) voters: Voters,
     /// Differs whenever the content differs.
@@ -47,13 +48,13 @@ pub(super) struct VotingProgress {
 #[derive(Template)]
 #[template(path = "turnout.html")]
 pub(super) struct Turnout {
-    heading: String,
-    quorum: Figures,
+    heading: Text,
+    quorum: Text,
     pub(super) quorum_required: u64,
     chart: TurnoutChart,
     is_hidden: bool,
     /// The votes for and against. Empty for a vote between options.
-    count: Vec<(&'static str, Figures)>,
+    count: Vec<(Text, Text)>,
     hold: Option<HoldProgress>,
     /// If voting stays open only for those whose delegates have voted: these electors, or none in a large electorate.
     pub(super) awaited: Option<Vec<Person>>,
@@ -106,9 +107,9 @@ impl Turnout {
         let (size, count) = (results.electorate_size, &results.results);
         let (voted, heads) = (count.total_votes, count.breakdown);
         let sides = [
-            ("For", heads.r#for),
-            ("Against", heads.against),
-            ("Abstain", heads.abstain),
+            (t!("side-for"), heads.r#for),
+            (t!("side-against"), heads.against),
+            (t!("side-abstain"), heads.abstain),
         ];
         let is_complete = match voters.links_to_absent {
             true => voted == size && count.delegated > 0,
@@ -117,24 +118,24 @@ impl Turnout {
         let waits = is_complete && ends_with_last_ballot(api, proposal).await?;
         Ok(Self {
             awaited: waits.then(|| voters.represented.clone()),
-            heading: format!("{voted} of {size} have voted"),
-            quorum: Figures::of(match count.quorum_required.saturating_sub(voted) {
+            heading: t!("home-voted", voted, size).figures(),
+            quorum: figure(match count.quorum_required.saturating_sub(voted) {
                 ..=1 if let Some(vote) = &proposal.state.in_meeting
                     && count.quorum_required == 1 =>
                 {
                     attendance(vote)
                 }
-                0 => "Enough have voted.".to_owned(),
-                _ if !proposal.takes_ballots() => "Too few have voted.".to_owned(),
-                1 => "One more is needed for a valid result.".to_owned(),
-                missing => format!("{missing} more are needed for a valid result."),
+                0 => t!("turnout-enough-voted"),
+                _ if !proposal.takes_ballots() => t!("turnout-too-few-voted"),
+
+                missing => t!("turnout-one-more-more", missing),
             }),
             quorum_required: count.quorum_required,
             chart: TurnoutChart::new(voted, size),
             is_hidden: results.hidden,
             hold: HoldProgress::of(proposal, Timestamp::now()),
             count: match proposal.options().is_empty() {
-                true => sides.map(|(side, votes)| (side, Figures::of(votes))).into(),
+                true => sides.map(|(side, votes)| (side, figure(votes))).into(),
                 false => Vec::new(),
             },
         })
@@ -159,16 +160,14 @@ impl VotingProgress {
     pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {
         let is_open = proposal.takes_ballots();
         let left = match (proposal.state.in_meeting, proposal.state.voting_deadline) {
-            (Some(vote), _) if is_open => TimeLeft::in_meeting(vote.last_call_ends),
-            (_, Some(until)) if is_open => {
-                TimeLeft::Words(time_left(until.timestamp(), Timestamp::now()))
-            }
-            _ => TimeLeft::Words("Voting has ended.".to_owned()),
+            (Some(vote), _) if is_open => time_left_in_meeting(vote.last_call_ends),
+            (_, Some(until)) if is_open => time_left(until.timestamp(), Timestamp::now()),
+            _ => t!("turnout-voting-ended"),
         };
         let voters = Voters::read(api, proposal).await?;
         let turnout = Turnout::read(api, proposal, &voters).await?;
         let stage = format!("{} {is_open}", proposal.state.round);
-        let version = Digest::of(format!("{stage}{left}{turnout}{voters}")).to_string();
+        let version = Digest::of(format!("{stage}{left:?}{turnout}{voters}")).to_string();
         let version: String = version.chars().take(16).collect();
         let live = Live {
             pause: is_open.then_some(PAUSE),
@@ -178,8 +177,8 @@ impl VotingProgress {
             }),
             stage: Some(PageStage {
                 name: stage,
-                news: "Voting has ended.",
-                link: "See the result",
+                news: t!("turnout-voting-ended"),
+                link: t!("turnout-see-result"),
             }),
         };
         Ok(Self {
@@ -196,13 +195,20 @@ impl VotingProgress {
 ///
 /// # Errors
 /// The API refuses the request, or voting has not opened.
-pub async fn progress(api: &dyn Api, id: &str) -> Result<(String, HtmlPage), ApiError> {
+pub async fn progress(
+    api: &dyn Api,
+    id: &str,
+    language: Language,
+) -> Result<(String, HtmlPage), ApiError> {
     if let Ok(meeting) = id.parse() {
-        return super::meetings::progress(api, meeting).await;
+        return super::meetings::progress(api, meeting, language).await;
     }
     let proposal = read(api, proposals::READ.of(id).stale()).await?;
     let progress = VotingProgress::read(api, &proposal).await?;
-    Ok((progress.version.clone(), HtmlPage::part(&progress)))
+    Ok((
+        progress.version.clone(),
+        HtmlPage::part(language, &progress),
+    ))
 }
 
 #[cfg(test)]

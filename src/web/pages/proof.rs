@@ -5,6 +5,7 @@ use aegis_answers::results::ProposalResults;
 use aegis_answers::votes::VoteEntry;
 use aegis_answers::{Raw, Target, results};
 use aegis_crypto::Digest;
+use aegis_language::{Text, t};
 use aegis_ledger::{FullResult, OptionId, Outcome, ProposalType, Statement, Status, Winners};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -32,7 +33,7 @@ pub(super) struct Proof {
     /// The id of the reader's vote. Empty if there is none.
     own_vote: String,
     /// Names the part of the page that is compared with the certificate.
-    subject: &'static str,
+    subject: Text,
     is_certified: bool,
     /// Whether the answers were still hidden when the page was made.
     is_hidden: bool,
@@ -49,7 +50,7 @@ enum ProofCheck {
     /// The reader's own machine has counted again.
     Recounted(RecountVerdict),
     /// There is nothing to verify. The value says why.
-    Impossible(&'static str),
+    Impossible(Text),
 }
 
 impl Proof {
@@ -64,19 +65,17 @@ impl Proof {
         let (id, state) = (*proposal.proposal_id, &proposal.state);
         let document = api.get(&proposals::DOCUMENT.of(id).stale()).await?;
         let check = if !shell.has_committee {
-            ProofCheck::Impossible("No other servers check the results here.")
+            ProofCheck::Impossible(t!("proof-no-other-servers"))
         } else if Digest::of(&document) != proposal.digest {
-            ProofCheck::Impossible(
-                "The text that was voted on is erased, so it cannot be compared with the result.",
-            )
+            ProofCheck::Impossible(t!("proof-text-voted-erased"))
         } else if state.hidden && proposal.status == Status::Cancelled {
-            ProofCheck::Impossible("The answers stay hidden, so nobody can count them.")
+            ProofCheck::Impossible(t!("proof-answers-stay-hidden"))
         } else {
             let mut verdict = api.recount(id).await;
             if let Some(RecountVerdict::Proven { statement, result }) = &verdict {
                 let page = (proposal, &*document, count);
                 if let Some(part) = difference(page, statement, result.as_canonical()) {
-                    verdict = Some(RecountVerdict::Wrong(format!("the {part} on this page")));
+                    verdict = Some(RecountVerdict::Wrong(part));
                 }
             }
             verdict.map_or(ProofCheck::InBrowser, ProofCheck::Recounted)
@@ -93,8 +92,8 @@ impl Proof {
             tied: spaced(&state.tied),
             own_vote: own_vote.map_or_else(String::new, |vote| vote.vote_id.to_string()),
             subject: match proposal.r#type == ProposalType::Approval {
-                true => "the request with this title",
-                false => "the text shown here",
+                true => t!("proof-about-request-title"),
+                false => t!("proof-about-text-shown-here"),
             },
             is_certified: state.certified,
             is_hidden: state.hidden,
@@ -153,7 +152,7 @@ fn difference(
     (proposal, document, count): (&Proposal, &[u8], Option<&ProposalResults>),
     statement: &Statement,
     result: &str,
-) -> Option<&'static str> {
+) -> Option<Text> {
     let has_text = statement.proposal == *proposal.proposal_id
         && statement.proposal_digest == Digest::of(document)
         && proposal.is_of(document);
@@ -180,9 +179,9 @@ fn difference(
             && options.is_none_or(|it| it.get() == result)
     });
     let parts = [
-        ("text", has_text),
-        ("outcome", has_outcome),
-        ("count", has_count),
+        (t!("proof-text-page"), has_text),
+        (t!("proof-outcome-page"), has_outcome),
+        (t!("proof-count-page"), has_count),
     ];
     parts.into_iter().find(|part| !part.1).map(|part| part.0)
 }
@@ -193,6 +192,10 @@ mod tests {
 
     use super::*;
     use crate::pages::signed::tests::{document, proposal};
+
+    fn on_this_page(part: Option<&str>) -> Option<String> {
+        part.map(|part| format!("the {part} on this page"))
+    }
 
     #[test]
     fn a_recount_proves_only_the_page_of_its_own_decision() {
@@ -221,7 +224,11 @@ mod tests {
         ] {
             let page = (&proposal(&changes), document.as_bytes(), None);
             let found = difference(page, &statement, r#"{"winner":"a"}"#);
-            assert_eq!(found, expected, "{changes}");
+            assert_eq!(
+                found.map(|it| it.to_string()),
+                on_this_page(expected),
+                "{changes}"
+            );
         }
         let rules = json!({"options": [], "seats": "2", "tally_version": "4"});
         let result = json!({"elected": ["a", "b"], "tied": ["b", "c"], "rules": rules});
@@ -238,8 +245,8 @@ mod tests {
             changes[field] = value;
             let page = (&proposal(&changes), document.as_bytes(), None);
             assert_eq!(
-                difference(page, &statement, &result.to_string()),
-                expected,
+                difference(page, &statement, &result.to_string()).map(|it| it.to_string()),
+                on_this_page(expected),
                 "{changes}"
             );
         }

@@ -7,7 +7,10 @@ use aegis_explain::meeting::meeting_rules;
 use aegis_explain::results::later_round;
 use aegis_explain::series::series_text;
 use aegis_explain::standing::early_end;
-use aegis_explain::{SECRET_VOTE, closed_round, rules, sentence, tie_rule};
+use aegis_explain::{
+    OptionLabels, closed_round, refusal_sentence, rules, secret_warning, tie_rule,
+};
+use aegis_language::{Text, t};
 use aegis_ledger::{MeetingRules, ProposalType, Status, Terms};
 use askama::Template;
 use jiff::{SignedDuration, Timestamp};
@@ -26,7 +29,7 @@ use super::signed::{SignedMembers, SignedTexts, parse};
 use super::voters::Represented;
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
-use crate::numbers::Figures;
+
 use crate::page::HtmlPage;
 use crate::people::{Names, Person};
 use crate::scripts::Script;
@@ -34,7 +37,6 @@ use crate::shell::Shell;
 
 /// The API's error code for an agent that cannot vote on the proposal.
 const NOT_ELIGIBLE: &str = "not_eligible";
-const CANNOT_VOTE: &str = "You can read this, but not vote on it";
 
 #[derive(Template)]
 #[template(path = "proposal.html")]
@@ -46,11 +48,13 @@ struct ProposalPage {
     /// When voting will open by itself.
     opens: Option<Moment>,
     until: Option<Moment>,
-    remarks: Vec<String>,
+    remarks: Vec<Text>,
     description: Description,
     signer_action: Option<ActionView>,
     follow_up: FollowUp,
     justification: Option<String>,
+    /// The names of the options, until the ballot shows them.
+    unopened_options: Vec<String>,
     advice: AdviceView,
     own_vote: Option<OwnVoteView>,
     /// The member who votes for the reader unless the reader votes.
@@ -63,9 +67,9 @@ struct ProposalPage {
     progress: Option<VotingProgress>,
     /// Refreshes the page while there is no `progress`.
     waiting: Live,
-    rules: Vec<Figures>,
+    rules: Vec<Text>,
     /// It can name options, whose numbers must stay as they are.
-    tie_rule: Option<String>,
+    tie_rule: Option<Text>,
     /// All members of the document and the terms that are not shown in words, exactly as they are signed.
     signed: SignedMembers,
     /// The voting digest: it identifies the document and the terms.
@@ -75,16 +79,16 @@ struct ProposalPage {
 /// The reader's own vote.
 struct OwnVoteView {
     id: String,
-    answer: String,
+    answer: Text,
     reason: Option<String>,
     is_final: bool,
 }
 
 struct NoBallot {
-    heading: &'static str,
-    detail: &'static str,
-    /// The exact reason, in the words of the API.
-    reason: Option<String>,
+    heading: Text,
+    detail: Text,
+    /// The exact reason.
+    reason: Option<Text>,
 }
 
 #[derive(Deserialize)]
@@ -112,7 +116,9 @@ pub(super) async fn page(
     let opens_soon = opens
         .map(Time::timestamp)
         .is_some_and(|opens| opens.duration_since(Timestamp::now()) < SignedDuration::from_mins(5));
+    let labels = OptionLabels::of(&proposal);
     let mut page = ProposalPage {
+        unopened_options: labels.names(labels.ids().filter(|_| !has_opened)),
         id: proposal.proposal_id.to_string(),
         title: proposal.title.clone(),
         author: names.of(&proposal.author),
@@ -149,15 +155,15 @@ pub(super) async fn page(
     if let Some(closed) = state.secret_round.as_ref().and_then(closed_round) {
         page.until = None;
         page.no_ballot = Some(NoBallot {
-            heading: "You cannot vote now",
-            detail: "This round of voting has ended, and there is no result yet.",
-            reason: Some(sentence(&closed)),
+            heading: t!("proposal-you-cannot-vote-now"),
+            detail: t!("proposal-round-voting-ended"),
+            reason: Some(closed.sentence()),
         });
     }
     if proposal.takes_ballots() {
         let voting = SignedTexts::read(api, &proposal).await?;
         page.remarks
-            .extend(voting.effect().remark().as_deref().map(sentence));
+            .extend(voting.effect().remark().map(Text::sentence));
         let progress = VotingProgress::read(api, &proposal).await?;
         let shown_elsewhere: &[&str] = match page.description.is_empty() {
             true => &["title", "justification"],
@@ -170,10 +176,13 @@ pub(super) async fn page(
             state.counting.as_ref(),
             progress.turnout.quorum_required,
         );
-        page.rules = rules.into_iter().map(Figures::of).collect();
+        page.rules = rules.into_iter().map(Text::figures).collect();
         page.tie_rule = tie_rule(&proposal);
         page.progress = Some(progress);
-        page.advice = AdviceView::read(api, &page.shell, *proposal.proposal_id).await;
+        // In a meeting, the ballot must be on the first screen of a phone.
+        if state.in_meeting.is_none() {
+            page.advice = AdviceView::read(api, &page.shell, *proposal.proposal_id).await;
+        }
         page.add_ballot(api, &proposal, &voting.terms).await?;
     }
     let script = match page.ballot {
@@ -181,7 +190,13 @@ pub(super) async fn page(
         Some(_) => Script::Voting,
         None => Script::Reading,
     };
-    Ok(HtmlPage::render(200, &page, script, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        script,
+        None,
+    ))
 }
 
 impl ProposalPage {
@@ -194,17 +209,16 @@ impl ProposalPage {
     ) -> Result<(), ApiError> {
         let Some(reader) = self.shell.reader.clone() else {
             self.no_ballot = Some(NoBallot {
-                heading: "This browser has no key of yours",
-                detail: "To vote, open this page in the browser in which you joined. Mail programs often have a browser \
-                         of their own: copy the link into yours.",
+                heading: t!("proposal-browser-no-key-yours"),
+                detail: t!("proposal-vote-open-page"),
                 reason: None,
             });
             return Ok(());
         };
         if self.shell.only_reads() {
             self.no_ballot = Some(NoBallot {
-                heading: CANNOT_VOTE,
-                detail: "You are a reader in this group. An owner can make you a member who votes.",
+                heading: t!("proposal-you-can-read"),
+                detail: t!("proposal-you-reader-group"),
                 reason: None,
             });
             return Ok(());
@@ -216,12 +230,15 @@ impl ProposalPage {
             Ok(found) => found.electors.into_iter().next(),
             Err(error) if error.code == NOT_ELIGIBLE || error.is_hidden() => {
                 self.no_ballot = Some(NoBallot {
-                    heading: CANNOT_VOTE,
-                    detail: "You are not among those who decide this. Whoever joins after voting has opened takes part \
-                             from the next vote on.",
-                    reason: Some(
-                        sentence(&error.detail.replace(&reader, "this account")).replace('`', ""),
-                    ),
+                    heading: t!("proposal-you-can-read"),
+                    detail: t!("proposal-you-not-among"),
+                    reason: Some(refusal_sentence(
+                        &error
+                            .detail
+                            .replace(&reader, "this account")
+                            .replace('`', ""),
+                        error.reason.as_ref(),
+                    )),
                 });
                 return Ok(());
             }
@@ -251,25 +268,26 @@ impl ProposalPage {
 }
 
 /// Sentences about a proposal's schedule and settings.
-fn remarks(proposal: &Proposal) -> Vec<String> {
+fn remarks(proposal: &Proposal) -> Vec<Text> {
     let is_undated = proposal.status != Status::Voting && proposal.state.opens_at.is_none();
-    let opens = is_undated.then(|| "Voting has not opened yet.".to_owned());
+    let opens = is_undated.then(|| t!("proposal-voting-not-opened-yet"));
     let unopened = proposal.state.unopened.as_ref();
-    let unopened =
-        unopened.map(|reason| format!("Voting could not open: {reason}.").replace('`', ""));
-    let series = series_text(proposal).map(|series| format!("This is {series}."));
-    let round = later_round(proposal).map(|why| sentence(&why));
-    let secret = proposal
-        .state
-        .secret
-        .then(|| format!("This vote is {SECRET_VOTE}."));
+    let unopened = unopened.map(|reason| {
+        t!(
+            "proposal-voting-could-not-open",
+            reason = Text::untranslated(reason.replace('`', ""))
+        )
+    });
+    let series = series_text(proposal).map(|series| t!("proposal-this-is", series));
+    let round = later_round(proposal).map(Text::sentence);
+    let secret = proposal.state.secret.then(secret_warning);
     let content = serde_json::from_str::<RulesContent>(proposal.content.get()).ok();
     let is_change = proposal.r#type == ProposalType::ConfigurationChange;
     let of_meetings = content
         .filter(|_| is_change)
-        .map(|it| meeting_rules(&it.meeting_rules).join(" "));
+        .map(|it| Text::paragraph(meeting_rules(&it.meeting_rules)));
     let chosen = proposal.has_chosen_electors();
-    let chosen = chosen.then(|| "The author chose who votes on this.".to_owned());
+    let chosen = chosen.then(|| t!("proposal-author-chose-who-votes"));
     [
         opens,
         unopened,
@@ -280,13 +298,18 @@ fn remarks(proposal: &Proposal) -> Vec<String> {
         of_meetings,
         secret,
         proposal.state.ignored_delegations.map(|count| {
-            format!(
-                "{}. If you have delegated, vote yourself.",
-                ignored_delegations(count)
-            )
+            Text::paragraph([
+                ignored_delegations(count).sentence(),
+                t!("proposal-if-you-delegated"),
+            ])
         }),
     ]
     .into_iter()
     .flatten()
     .collect()
+}
+
+/// Returns the place in which a script shows the code of an encrypted ballot.
+fn code_place(name: &str) -> Text {
+    Text::default().within("code", &[("translate", "no"), ("data-challenge", name)])
 }

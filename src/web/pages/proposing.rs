@@ -15,7 +15,8 @@ mod settings;
 
 use aegis_answers::drafts::Draft;
 use aegis_answers::{committee, meetings, proposals};
-use aegis_explain::sentence;
+use aegis_language::{Text, t};
+
 use aegis_ledger::{Document, Level, Role};
 use askama::Template;
 use jiff::Timestamp;
@@ -32,7 +33,7 @@ use crate::scripts::Script;
 use crate::shell::Shell;
 pub(super) use amounts::amounts_of;
 use amounts::{AmountField, AmountFields};
-use choices::Choices;
+
 pub(super) use copy::needs_run_off;
 pub(super) use drafting::typed_ratio;
 use fields::FieldError;
@@ -40,7 +41,7 @@ pub(super) use fields::ProposalFields;
 
 const WHO: PickerField = PickerField {
     name: "who",
-    legend: "Who decides?",
+    legend: || t!("propose-who-decides"),
     is_multiple: true,
 };
 
@@ -146,28 +147,29 @@ impl ProposePage {
             self.errors
                 .push(FieldError::general(match &draft.submission {
                     Some(done) => {
-                        format!("This draft was already submitted as {}.", done.proposal_id)
+                        t!("propose-draft-already-submitted", id = done.proposal_id)
                     }
                     None => {
-                        "Only its owner can submit this draft, in the browser in which they joined."
-                            .to_owned()
+                        t!("propose-only-owner-can")
                     }
                 }));
         }
         Ok(Some(draft))
     }
 
-    fn results(&self) -> Vec<(&'static str, &'static str)> {
-        let offered = |(value, _): &(&str, &str)| self.offers_secret || *value != "secret";
-        let all = match self.fields.has("meeting") {
+    fn results(&self) -> Vec<(&'static str, Text)> {
+        let mut offered = choices::listed(match self.fields.has("meeting") {
             true => choices::RESULTS_IN_MEETING,
             false => choices::RESULTS,
-        };
-        all.iter().copied().filter(offered).collect()
+        });
+        offered.retain(|(value, _)| self.offers_secret || *value != "secret");
+        offered
     }
 
-    fn needs(&self) -> Choices {
-        &choices::NEEDS[..choices::NEEDS.len() - usize::from(!self.fields.has("meeting"))]
+    fn needs(&self) -> Vec<(&'static str, Text)> {
+        choices::listed(
+            &choices::NEEDS[..choices::NEEDS.len() - usize::from(!self.fields.has("meeting"))],
+        )
     }
 
     /// Turns an election with one candidate into a vote for or against, and asks the author to look at it.
@@ -177,13 +179,12 @@ impl ProposePage {
         let is_election =
             !["sides", "budget"].contains(&kind) && !fields.has("none") && !fields.has("draft");
         if let (Some(name), None, true) = (candidates.next(), candidates.next(), is_election) {
-            let title = format!("{}: elect {name}", fields.get("title"));
-            self.fields.set("title", title);
+            let title = t!("propose-elect", title = fields.get("title"), name);
+            self.fields
+                .set("title", title.in_language(self.shell.language));
             self.fields.set("kind", "sides");
-            self.errors.push(FieldError::general(
-                "With one candidate, people vote for or against. The form now asks that. Look over the title, or add a \
-                 second option.",
-            ));
+            self.errors
+                .push(FieldError::general(t!("propose-one-candidate-people")));
         }
     }
 
@@ -202,12 +203,12 @@ impl ProposePage {
         }
     }
 
-    fn periods(&self) -> Vec<(String, String)> {
+    fn periods(&self) -> Vec<(String, Text)> {
         choices::periods(self.fields.get("period").parse().ok())
     }
 
     fn finish(&self) -> HtmlPage {
-        HtmlPage::render(200, self, Script::Writing, None)
+        HtmlPage::render(self.shell.language, 200, self, Script::Writing, None)
     }
 }
 
@@ -272,7 +273,7 @@ pub(super) async fn page(
         let amounts = AmountFields::read(api, &page.shell).await?;
         amounts.copy(&mut page.fields, &String::from_utf8_lossy(&text));
         if is_run_off {
-            copy::narrow_to_run_off(&mut page.fields, &proposal);
+            copy::narrow_to_run_off(&mut page.fields, &proposal, request.language);
         }
         page = ProposePage::new(page.shell, page.fields);
         page.is_run_off = is_run_off;
@@ -301,10 +302,10 @@ pub(super) async fn page(
 pub(super) fn unanswered(shell: Shell, form: &str, error: &ApiError) -> HtmlPage {
     let fields = parse(&shell, form);
     let mut page = ProposePage::new(shell, fields);
-    page.errors.push(FieldError::general(format!(
-        "Your proposal cannot be checked now. All that you typed is still here, so try again in a moment. {}",
-        sentence(&error.detail)
-    )));
+    page.errors.push(FieldError::general(Text::paragraph([
+        t!("propose-your-proposal-cannot"),
+        error.sentence(),
+    ])));
     page.resumes = "change";
     page.finish()
 }
@@ -328,6 +329,7 @@ mod tests {
                 status: 503,
                 code: "no_leader".to_owned(),
                 detail: "there is no leader".to_owned(),
+                reason: None,
             })))
         }
     }
@@ -339,6 +341,7 @@ mod tests {
             query: "",
             reader: Some("ann"),
             signs: false,
+            language: aegis_language::Language::ENGLISH,
             form: Some("title=A+new+roof&text=It+leaks&who=ben&group=board&results=secret"),
         };
         let page = crate::respond(&Leaderless, request).now_or_never();

@@ -5,6 +5,7 @@
 
 use aegis_answers::comments::{self, ProposalThread, ThreadState};
 use aegis_answers::proposals::{self, Proposal};
+use aegis_language::{Text, t};
 use aegis_ledger::AgentId;
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -66,15 +67,11 @@ impl NewestQuestions {
 }
 
 /// Says why a thread is read-only.
-fn read_only_reason(thread: &ProposalThread) -> Option<&'static str> {
+fn read_only_reason(thread: &ProposalThread) -> Option<Text> {
     match thread.state.known() {
         Some(ThreadState::Open) => None,
-        Some(ThreadState::Paused) => Some(
-            "Nobody can comment during a hidden or secret vote, since a comment could reveal an answer.",
-        ),
-        Some(ThreadState::Closed) | None => {
-            Some("Comments can be added only while a proposal is in review or in voting.")
-        }
+        Some(ThreadState::Paused) => Some(t!("questions-nobody-can-comment")),
+        Some(ThreadState::Closed) | None => Some(t!("questions-comments-can-added")),
     }
 }
 

@@ -3,6 +3,7 @@
 use aegis_answers::governance::{self, Effectiveness};
 use aegis_answers::proposals::{self, Proposal};
 use aegis_explain::time::duration;
+use aegis_language::Text;
 use aegis_ledger::{ProposalNo, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -33,7 +34,7 @@ impl HtmlSafe for EffectSection {}
 enum ReportDue {
     At(Moment),
     /// The time after the end of voting.
-    After(String),
+    After(Text),
 }
 
 impl EffectSection {
@@ -84,7 +85,7 @@ struct ReportPage {
     is_carried_out: bool,
     /// The form that was refused, if there is one.
     form: String,
-    refusal: Option<String>,
+    refusal: Option<Text>,
 }
 
 impl ReportPage {
@@ -115,5 +116,11 @@ pub(super) async fn page(
         true => Script::Stepping,
         false => Script::Reading,
     };
-    Ok(HtmlPage::render(200, &page, script, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        script,
+        None,
+    ))
 }

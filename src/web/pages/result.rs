@@ -2,7 +2,8 @@
 
 use aegis_answers::proposals::Proposal;
 use aegis_answers::votes::{self, VoteEntry};
-use aegis_explain::sentence;
+use aegis_language::{Text, t};
+
 use aegis_explain::series::series_text;
 use aegis_ledger::Status;
 use askama::Template;
@@ -42,7 +43,7 @@ struct ResultPage {
     proof: Proof,
     voters: Voters,
     /// Says how a recurring vote goes on.
-    series: Option<String>,
+    series: Option<Text>,
     live: Live,
 }
 
@@ -50,7 +51,7 @@ struct ResultPage {
 struct OwnVote {
     /// The member who has cast it, unless that is the reader.
     delegate: Option<Person>,
-    answer: String,
+    answer: Text,
     reason: Option<String>,
 }
 
@@ -94,12 +95,18 @@ pub(super) async fn page(
         follow_up: FollowUp::read(api, &shell, &proposal).await?,
         own_vote,
         voters,
-        series: series.map(|series| sentence(&series)),
+        series: series.map(Text::sentence),
         live: live(&shell, &proposal, &proof),
         proof,
         shell,
     };
-    Ok(HtmlPage::render(200, &page, page.proof.script(), None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        page.proof.script(),
+        None,
+    ))
 }
 
 impl OwnVote {
@@ -126,7 +133,7 @@ impl OwnVote {
         let answer = vote.and_then(|vote| answer(&vote, proposal));
         Ok(Some(Self {
             delegate: Some(Names::read(api, [&delegate]).await?.of(&delegate)),
-            answer: answer.unwrap_or_else(|| "The answer is hidden.".to_owned()),
+            answer: answer.unwrap_or_else(|| t!("result-answer-hidden")),
             reason: None,
         }))
     }

@@ -2,6 +2,8 @@
 
 use aegis_answers::search::{self, SearchHit, SearchPassage, SearchResults};
 use aegis_answers::{Target, people};
+use aegis_explain::ProblemReason;
+use aegis_language::Text;
 use askama::Template;
 
 use super::outcome::StateMark;
@@ -27,7 +29,7 @@ struct SearchPage {
     people: Vec<Person>,
     hits: Vec<FoundText>,
     /// Why nothing was searched, for example because there is no word.
-    refusal: Option<String>,
+    refusal: Option<Text>,
     next: Option<String>,
     download: String,
 }
@@ -62,6 +64,14 @@ fn target(shell: &Shell, query: &str, cursor: Option<&str>) -> Target<SearchResu
     target.with_some("cursor", cursor)
 }
 
+fn refusal_text(error: &ApiError) -> Text {
+    let english = format!("{}.", error.detail);
+    match error.reason.as_ref().and_then(ProblemReason::text) {
+        Some(text) => Text::english_or(english, text.sentence()),
+        None => Text::untranslated(english),
+    }
+}
+
 pub(super) async fn page(
     api: &dyn Api,
     shell: Shell,
@@ -72,7 +82,7 @@ pub(super) async fn page(
     let search = target(&shell, &query, cursor.as_deref()).with("limit", SHOWN);
     let (hits, next, refusal) = match read(api, search).await {
         Ok(results) => (results.hits, results.next_cursor, None),
-        Err(error) if error.status == 400 => (Vec::new(), None, Some(error.detail)),
+        Err(error) if error.status == 400 => (Vec::new(), None, Some(refusal_text(&error))),
         Err(error) => return Err(error),
     };
     let mut members = Vec::new();
@@ -95,7 +105,13 @@ pub(super) async fn page(
         query,
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Reading,
+        None,
+    ))
 }
 
 /// The results as a file for spreadsheet programs.

@@ -40,6 +40,7 @@ impl SignedTexts {
                 status: 409,
                 code: "mismatch".to_owned(),
                 detail: "the node shows another text than the one that you would sign".to_owned(),
+                reason: None,
             }),
         }
     }

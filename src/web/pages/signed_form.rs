@@ -1,8 +1,10 @@
 //! The forms about a proposal that `aegis ui` signs, since its pages need no script.
 
-use aegis_explain::sentence;
+use aegis_explain::{ProblemReason, refusal_sentence};
+use aegis_language::{Text, t};
 use aegis_ledger::acts::{Appeal, DecideAppeal, ReportEffect};
 use aegis_ledger::{Act, ProposalNo, Step};
+use serde::{Deserialize, Serialize};
 
 use crate::request::BrowserRequest;
 
@@ -22,6 +24,19 @@ pub enum SignedForm {
         act: Box<Act>,
         next: String,
     },
+}
+
+/// The reason why the cluster or the server has refused a form.
+#[derive(Debug, Serialize, Deserialize)]
+pub struct FormRefusal {
+    pub detail: String,
+    pub reason: Option<ProblemReason>,
+}
+
+impl FormRefusal {
+    pub(super) fn sentence(&self) -> Text {
+        refusal_sentence(&self.detail, self.reason.as_ref())
+    }
 }
 
 impl SignedForm {
@@ -64,9 +79,10 @@ impl SignedForm {
 
     /// Adds the reason why a form was refused. Its page then shows the reason, and all that was typed.
     #[must_use]
-    pub fn with_refusal(form: &str, reason: &str) -> String {
+    pub fn with_refusal(form: &str, why: &FormRefusal) -> String {
+        let why = serde_json::to_string(why).expect("a refusal has only texts");
         let mut refusal = form_urlencoded::Serializer::new(String::new());
-        format!("{form}&{}", refusal.append_pair(REFUSAL, reason).finish())
+        format!("{form}&{}", refusal.append_pair(REFUSAL, &why).finish())
     }
 }
 
@@ -103,9 +119,13 @@ pub(super) fn field(form: &str, name: &str) -> Option<String> {
 }
 
 /// Says why the form of a request was refused, if this server has tried to sign it.
-pub(super) fn refusal(request: &BrowserRequest<'_>) -> Option<String> {
-    let reason = field(request.form.filter(|_| request.signs)?, REFUSAL)?;
-    Some(format!("This was not accepted. {}", sentence(&reason)))
+pub(super) fn refusal(request: &BrowserRequest<'_>) -> Option<Text> {
+    let why = field(request.form.filter(|_| request.signs)?, REFUSAL)?;
+    let why: FormRefusal = serde_json::from_str(&why).ok()?;
+    Some(Text::paragraph([
+        t!("signing-not-accepted"),
+        why.sentence(),
+    ]))
 }
 
 /// Reads a form of `meetings/form.rs`. Returns `None` if it only searches for a member.

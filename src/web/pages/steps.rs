@@ -1,6 +1,7 @@
 //! The pages on which an author cancels a proposal, or opens voting on a draft.
 
 use aegis_answers::proposals::{self, Proposal};
+use aegis_language::Text;
 use aegis_ledger::{ProposalNo, ProposalType, Role, Status, Step};
 use askama::Template;
 
@@ -24,7 +25,7 @@ struct StepPage {
     voters: u64,
     /// Whether the next vote of the series is planned already. `None` outside of a series.
     series_goes_on: Option<bool>,
-    refusal: Option<String>,
+    refusal: Option<Text>,
 }
 
 /// Whether the reader can take a step now: as the author, or as a manager of the proposal's space.
@@ -76,5 +77,11 @@ pub(super) async fn page(
         true => Script::Stepping,
         false => Script::Reading,
     };
-    Ok(HtmlPage::render(200, &page, script, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        script,
+        None,
+    ))
 }

@@ -8,6 +8,7 @@ use aegis_answers::votes::{self, VoteEntry};
 use aegis_crypto::Digest;
 use aegis_explain::OptionLabels;
 use aegis_explain::results::{body_count, percent};
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{Method, Ppb};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -17,12 +18,13 @@ use super::live::{Live, SELDOM};
 use super::text::shortened;
 use crate::api::{Api, ApiError, read, read_if_known, read_if_visible};
 use crate::moment::Moment;
-use crate::numbers::Figures;
+
 use crate::page::HtmlPage;
 use crate::people::{Names, Person, linked};
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 use crate::shell::Shell;
+use crate::words::written_as_text;
 
 /// The largest electorate whose members the page of a vote lists, and the most votes on that page.
 pub(super) const LISTED_MAX: u64 = 60;
@@ -54,10 +56,10 @@ impl HtmlSafe for Voters {}
 
 struct VoteRow {
     voter: Person,
-    answer: String,
+    answer: Text,
     /// The weight and the confidence, where they matter.
-    strength: Vec<Figures>,
-    reason: Option<String>,
+    strength: Vec<Text>,
+    reason: Option<Text>,
     is_reason_erased: bool,
 }
 
@@ -71,9 +73,11 @@ impl Voters {
         let next = voters.add_votes(api, proposal, LISTED_MAX, None).await?;
         voters.has_more_votes = next.is_some();
         for reason in voters.votes.iter_mut().flat_map(|vote| &mut vote.reason) {
-            let short = shortened(reason);
-            voters.has_more_votes |= short != *reason;
-            *reason = short;
+            let whole = reason.to_string();
+            let short = shortened(&whole);
+            if short != whole {
+                (voters.has_more_votes, *reason) = (true, short.to_text());
+            }
         }
         voters.links_to_absent = proposal.state.electorate_size > Some(LISTED_MAX);
         if !voters.links_to_absent {
@@ -126,11 +130,10 @@ impl Voters {
                 is_reason_erased: vote.justification.is_none()
                     && vote.justification_sha256.is_some(),
                 reason: match &vote.body {
-                    Some(body) => Some(format!(
-                        "A body that reports {}.",
-                        body_count(body, &labels)
-                    )),
-                    None => vote.justification,
+                    Some(body) => {
+                        Some(t!("voters-body-reports", votes = body_count(body, &labels)))
+                    }
+                    None => vote.justification.map(Text::verbatim),
                 },
             })
         });
@@ -175,20 +178,27 @@ impl Voters {
 }
 
 /// The electors for whom a ballot of the reader counts.
-#[derive(Default, Template)]
-#[template(
-    ext = "html",
-    source = r#"{% if !people.is_empty() %}<p><b>You also vote for {{ self::linked(people) }}{% if has_more %}, and maybe others{% endif %}</b>, unless they vote themselves.</p>
-{%- else if has_more %}<p>You also vote for members who have delegated to you, unless they vote themselves.</p>{% endif %}"#
-)]
+#[derive(Default)]
 pub(super) struct Represented {
     people: Vec<Person>,
     /// Whether the list has ended before the last elector.
     has_more: bool,
 }
 
-/// A template escapes its own values.
-impl HtmlSafe for Represented {}
+impl ToText for Represented {
+    fn to_text(&self) -> Text {
+        let names = linked(&self.people);
+        let text = match (names.is_empty(), self.has_more) {
+            (true, false) => return Text::default(),
+            (true, true) => t!("voters-you-also-vote"),
+            (false, false) => t!("voters-you-also-vote-unless", names).bold(),
+            (false, true) => t!("voters-you-also-vote-maybe", names).bold(),
+        };
+        text.within("p", &[])
+    }
+}
+
+written_as_text!(Represented);
 
 impl Represented {
     pub(super) async fn read(
@@ -213,15 +223,15 @@ impl Represented {
     }
 }
 
-fn strength(vote: &VoteEntry, proposal: &Proposal) -> Vec<Figures> {
+fn strength(vote: &VoteEntry, proposal: &Proposal) -> Vec<Text> {
     const HUNDREDTH_PPB: u64 = 10_000_000;
     let power = vote.power.0;
     let rounded = power.0.saturating_add(HUNDREDTH_PPB / 2) / HUNDREDTH_PPB * HUNDREDTH_PPB;
-    let weight = aegis_explain::votes(rounded.into());
-    let weight = (power != Ppb::ONE).then(|| format!("weight {weight}"));
+    let weight = aegis_explain::vote_count(rounded.into());
+    let weight = (power != Ppb::ONE).then(|| t!("voters-weight", weight));
     let is_sure = proposal.method == Method::ConfidenceWeighted;
-    let sure = is_sure.then(|| format!("{} sure", percent(vote.confidence.0)));
-    weight.into_iter().chain(sure).map(Figures::of).collect()
+    let sure = is_sure.then(|| t!("voters-sure", percent = percent(vote.confidence.0)));
+    weight.into_iter().chain(sure).map(Text::figures).collect()
 }
 
 #[derive(Template)]
@@ -269,5 +279,11 @@ pub(super) async fn page(
         voters,
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Reading,
+        None,
+    ))
 }

@@ -1,6 +1,7 @@
 // Names this browser, and asks it to keep its keys.
 
-import { pause } from './reading.js';
+import { say } from './messages.js';
+import { pause } from './requests.js';
 
 /** @typedef {[string, RegExp][]} Signs names, each with its sign in the user agent; the first match counts */
 
@@ -21,7 +22,10 @@ const PERMISSION_TIMEOUT_MS = 1_500;
 export const recognise = (signs) => signs.find(([, sign]) => sign.test(navigator.userAgent))?.[0];
 
 /** A first name for this device, like "Safari on iPhone". */
-export const deviceName = () => [recognise(BROWSERS) ?? 'Browser', recognise(SYSTEMS)].filter(Boolean).join(' on ');
+export function deviceName() {
+  const [browser = say('script-browser'), system] = [BROWSERS, SYSTEMS].map(recognise);
+  return system ? say('script-device-name', { browser, system }) : browser;
+}
 
 /** Asks the browser never to delete the keys by itself. Returns whether it has promised that. */
 export const persistKeys = async () => (

@@ -8,7 +8,9 @@ import { DRAFT_RETRY_MS, draftRequest } from './draftpass.js';
 import { replacePart } from './following.js';
 import { localise } from './locale.js';
 import { renewPass } from './pass.js';
-import { pause, requestPage, showState } from './reading.js';
+import { showState } from './reading.js';
+import { fillRefusal } from './refusals.js';
+import { pause, requestPage } from './requests.js';
 
 // While others type, the page asks for its parts at most this often.
 const PARTS_PAUSE_MS = 700;
@@ -18,13 +20,6 @@ const sendingNotice = document.getElementById('sending') ?? document.createEleme
 let lastChange = Promise.resolve();
 let arePartsStale = false;
 let isRefreshing = false;
-
-/**
- * Writes why a node has refused something.
- * @param {Element} within
- * @param {Refused} refusal
- */
-export const fillRefusal = (within, { detail }) => within.querySelector('[data-fill=refusal]')?.replaceChildren(detail.replaceAll('`', ''));
 
 /** Replaces the parts that have changed. Returns whether it could replace all of them. */
 async function replaceParts() {
@@ -83,7 +78,7 @@ async function untilSaved(route, body) {
     } catch (error) {
       // A node that lacks a version gets it as soon as it reaches the others.
       if (error instanceof Refused && error.code !== 'unknown_version') {
-        fillRefusal(sendingNotice, error);
+        await fillRefusal(sendingNotice, error.problem);
         showState(sendingNotice, 'refused');
         return undefined;
       }

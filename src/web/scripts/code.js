@@ -1,8 +1,9 @@
 // The page that makes a recovery code, and shows it until the member has saved it.
 
-import { dateAndTime, enableCopying, fillIn, onClick, showIf, showProblem } from './controls.js';
+import { enableCopying, fillIn, onClick, showIf, showProblem } from './controls.js';
 import { pageFor, registration, withRegistrar } from './devices.js';
 import { readerIdentity } from './identity.js';
+import { dateAndTime } from './locale.js';
 import { updateIdentity } from './people.js';
 import { showState } from './reading.js';
 import { keyOfCode, newCode } from './recovery.js';

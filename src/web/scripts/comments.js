@@ -3,7 +3,7 @@
 import { Refused } from '../../../clients/js/errors.js';
 import { onSubmit, refreshParts, sendChange } from './changing.js';
 import { DRAFT_RETRY_MS, draftRequest } from './draftpass.js';
-import { pause } from './reading.js';
+import { pause } from './requests.js';
 import { UnsentStore } from './unsent.js';
 
 /** @typedef {{ about: string, reply?: string, passage?: () => object | undefined }} CommentTarget */

@@ -1,5 +1,8 @@
 // Buttons and outputs of the pages about keys.
 
+import { say } from './messages.js';
+import { writeRefusal } from './refusals.js';
+
 /**
  * Fills in the texts with a name.
  * @param {ParentNode} within
@@ -20,18 +23,22 @@ export function showIf(within, condition, holds) {
   within.querySelectorAll(`[data-if="${condition}"]`).forEach((element) => element.toggleAttribute('hidden', !holds));
 }
 
-/** @param {number} seconds since 1970 */
-export const dateAndTime = (seconds) => new Date(seconds * 1000).toLocaleString(navigator.languages, { dateStyle: 'long', timeStyle: 'short' });
-
 /**
  * Shows why something has failed.
  * @param {any} error
  */
-export function showProblem(error) {
+export async function showProblem(error) {
   console.error(error);
   const output = /** @type {HTMLElement} */ (document.querySelector('[data-problem]'));
-  const reason = error.detail ?? error.message;
-  output.textContent = error instanceof TypeError ? output.dataset.problem ?? '' : `This did not work: ${reason}.`;
+  if (error instanceof TypeError || error.name === 'TimeoutError') {
+    output.textContent = output.dataset.problem ?? '';
+  } else {
+    // The reason has an element of its own, since it may be in English.
+    const reason = document.createElement('bdi');
+    await writeRefusal(reason, error.problem ?? error);
+    const [before = '', after = ''] = say('script-did-not-work', { reason: '\0' }).split('\0');
+    output.replaceChildren(before, reason, after);
+  }
   output.hidden = false;
   output.scrollIntoView({ block: 'nearest' });
 }
@@ -64,7 +71,7 @@ export function onClick(within, name, act) {
 export function enableCopying(within, text) {
   onClick(within, 'copy', async () => {
     await navigator.clipboard.writeText(text()).catch(() => {
-      throw new Error('this browser does not let pages copy; select the text and copy it yourself');
+      throw new Error(say('script-cannot-copy'));
     });
     showIf(within, 'copied', true);
   });

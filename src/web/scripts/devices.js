@@ -1,8 +1,7 @@
 // Further keys of a member. A key that the member has already asks the registrar for another one.
 
 import { Key } from '../../../clients/js/signing.js';
-import { postJson } from './pass.js';
-import { registrarAnswer } from './registrar.js';
+import { postToRegistrar } from './registrar.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
 
@@ -72,7 +71,7 @@ export const registration = (key, { agent, cluster, type }, weight) => key.sign(
  * @param {string} path
  * @param {Record<string, any>} body
  */
-export const tellRegistrar = async ({ registrar }, path, body) => registrarAnswer(await postJson(registrar + path, body));
+export const tellRegistrar = ({ registrar }, path, body) => postToRegistrar(registrar + path, JSON.stringify(body));
 
 /**
  * Asks whose key this is and until when it waits, and names the device that has it. The agent may be unknown.

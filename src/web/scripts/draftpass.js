@@ -3,11 +3,11 @@
 import { Refused } from '../../../clients/js/errors.js';
 import { Key } from '../../../clients/js/signing.js';
 import { readerIdentity } from './identity.js';
+import { say } from './messages.js';
+import { askNode, LONG_POLL_MS } from './requests.js';
 
 // Each request has a new pass, so that none works after the reader has signed out. It only has to outlast a wrong clock.
 const DRAFT_PASS_S = 3_600;
-// A node holds a request for up to 25 seconds if there is no news.
-const DRAFT_ANSWER_MS = 35_000;
 // While no node answers, a request is sent again after this time.
 export const DRAFT_RETRY_MS = 2_000;
 
@@ -15,7 +15,8 @@ export const DRAFT_RETRY_MS = 2_000;
 export async function draftHeaders() {
   const identity = await readerIdentity();
   if (!identity) {
-    throw new Refused({ status: 401, detail: 'this browser has no key of yours, or somebody else uses it now' });
+    const message = say('script-no-key');
+    throw new Refused({ status: 401, detail: message, message });
   }
   const iat = Math.floor(Date.now() / 1000);
   const claims = { aud: identity.cluster, sub: identity.agent, iat, exp: iat + DRAFT_PASS_S, origin: location.origin };
@@ -33,16 +34,13 @@ export async function draftHeaders() {
 export async function draftRequest(route, body, controller = new AbortController()) {
   const [method, path] = route.split(' ');
   const request = { method, headers: await draftHeaders(), body: JSON.stringify(body), signal: controller.signal };
-  const timer = setTimeout(() => controller.abort(), DRAFT_ANSWER_MS);
-  try {
-    const answer = await fetch(`/api/v1/consensus${path}`, request);
-    const content = answer.status === 204 ? {} : await answer.json();
-    if (answer.ok) {
-      return content;
-    }
-    const isTemporary = [408, 429].includes(answer.status) || (answer.status >= 500 && answer.status !== 507);
-    throw isTemporary ? new TypeError(content.detail) : new Refused(content);
-  } finally {
-    clearTimeout(timer);
+  // This also ends an attempt that still hangs after another one was answered.
+  setTimeout(() => controller.abort(), LONG_POLL_MS);
+  const answer = await askNode(`/api/v1/consensus${path}`, request);
+  const content = answer.status === 204 ? {} : await answer.json();
+  if (answer.ok) {
+    return content;
   }
+  const isTemporary = [408, 429].includes(answer.status) || (answer.status >= 500 && answer.status !== 507);
+  throw isTemporary ? new TypeError(content.detail) : new Refused(content);
 }

@@ -2,11 +2,14 @@
 // caret, and says where the text is saved.
 
 import { Refused } from '../../../clients/js/errors.js';
-import { fillRefusal, refreshParts } from './changing.js';
+import { refreshParts } from './changing.js';
 import { commentOn } from './comments.js';
 import { DRAFT_RETRY_MS, draftRequest } from './draftpass.js';
 import { DraftSession, FIELDS, typedTexts } from './draftsession.js';
-import { pause, showState } from './reading.js';
+import { say } from './messages.js';
+import { showState } from './reading.js';
+import { fillRefusal } from './refusals.js';
+import { pause } from './requests.js';
 import { rescue } from './rescued.js';
 import { typedSplice } from './sharedtext.js';
 import { UnsentStore } from './unsent.js';
@@ -136,9 +139,10 @@ class DraftEditor {
     const [start, words] = [[...value.slice(0, selectionStart)].length, [...value.slice(selectionStart, selectionEnd)]];
     const text = this.#session.texts[field];
     const place = text.follow(start, start + words.length);
+    const quote = words.slice(0, QUOTE_CHARS_MAX).join('') + (words.length > QUOTE_CHARS_MAX ? '…' : '');
     this.#selected = undefined;
     commentOn({
-      about: `About “${words.slice(0, QUOTE_CHARS_MAX).join('')}${words.length > QUOTE_CHARS_MAX ? '…' : ''}”`,
+      about: say('script-about-quote', { quote }),
       passage: () => {
         const found = text === this.#session.texts[field] && place();
         return found ? { base: this.#session.base, passage: { field, ...found } } : undefined;
@@ -198,7 +202,7 @@ class DraftEditor {
   #showState() {
     const session = this.#session;
     const canSuggest = session.suggests && session.isChanged() && !session.hasWork();
-    if (session.refusal) fillRefusal(this.#form, session.refusal);
+    if (session.refusal) fillRefusal(this.#form, session.refusal.problem);
     showState(this.#form, `${this.#saveState()} ${canSuggest ? 'can-suggest' : this.#selected && 'selected'}`);
     FIELDS.forEach((field) => { this.#element(field).readOnly = !session.base || session.isClosed; });
     this.#form.hidden = session.base ? session.isClosed && !this.#failure : this.#form.hidden;
@@ -260,7 +264,7 @@ class DraftEditor {
       this.#session.close();
       this.#failure = 'deleted';
     } else {
-      fillRefusal(this.#form, error);
+      fillRefusal(this.#form, error.problem);
       this.#failure = 'refused';
     }
   }

@@ -1,8 +1,9 @@
 // Keeps a page up to date, as pages/live.rs describes.
 
 import { localise } from './locale.js';
-import { renewPass } from './pass.js';
-import { pause, requestPage, showState } from './reading.js';
+import { DENIED, renewPass } from './pass.js';
+import { showState } from './reading.js';
+import { pause, requestPage } from './requests.js';
 
 // While a node does not answer, the page asks again after this time.
 const ASK_AGAIN_MS = 5_000;
@@ -55,7 +56,7 @@ async function follow(notice) {
     const { status, response: page } = await requestPage(notice.dataset.live ? notice.dataset.live + version : location.href);
     const next = status === 200 && page?.querySelector('[data-live]');
     const { reader } = next ? page.documentElement.dataset : { reader: undefined };
-    if ([401, 403, 404].includes(status) || (reader !== undefined && reader !== document.documentElement.dataset.reader)) {
+    if (DENIED.includes(status) || (reader !== undefined && reader !== document.documentElement.dataset.reader)) {
       if (wasDenied) {
         showState(notice, 'denied');
         return;

@@ -1,7 +1,11 @@
 // The list of invitations: who has not joined yet, with their links, and who has.
 
-import { dateAndTime, enableCopying, fillIn, onClick, showIf } from './controls.js';
+import { Refused } from '../../../clients/js/errors.js';
+import { enableCopying, fillIn, onClick, showIf } from './controls.js';
+import { dateAndTime, figure, localeOf } from './locale.js';
+import { LANGUAGE, say } from './messages.js';
 import { askRegistrar } from './registrar.js';
+import { askNode } from './requests.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
 
@@ -19,6 +23,15 @@ let readings = 0;
  * @type {Map<string, string>}
  */
 export const mailStates = new Map();
+
+/** The option for the language in which people are invited. The page for a replacement link has none. */
+const chosenLanguage = () => /** @type {HTMLOptionElement | null} */ (document.querySelector('select[name=language] :checked'));
+
+/**
+ * Adds the language of the invitations to the path of a request that creates links.
+ * @param {string} path
+ */
+export const withLanguage = (path) => `${path}${path.includes('?') ? '&' : '?'}language=${chosenLanguage()?.value ?? LANGUAGE}`;
 
 /**
  * Replaces the rows of a list with a copy of its template for each item.
@@ -43,7 +56,7 @@ export function fillList(within, name, items, fill) {
  * @param {Record<string, string>} values
  */
 export function offerMessage(within, values) {
-  const pattern = document.querySelector('[data-message]')?.getAttribute('data-message') ?? '';
+  const pattern = chosenLanguage()?.dataset.message ?? document.querySelector('[data-message]')?.getAttribute('data-message') ?? '';
   const message = pattern.replace(/\{(\w+)\}/g, (place, name) => values[name] ?? place);
   fillIn(within, 'message', message);
   enableCopying(within, () => message);
@@ -56,13 +69,13 @@ export function offerMessage(within, values) {
 async function readLabels(ids) {
   const [all, labels] = [[...new Set(ids)], new Map()];
   while (all.length) {
-    const answer = await fetch(`/read/people/names?ids=${all.splice(0, NAMES_MAX)}`);
-    const { people, detail } = await answer.json();
+    const answer = await askNode(`/read/people/names?ids=${all.splice(0, NAMES_MAX)}`);
+    const content = await answer.json();
     if (!answer.ok) {
-      throw new Error(detail);
+      throw new Refused(content);
     }
-    for (const { agent_id: id, name, distinction, status } of people) {
-      labels.set(id, `${name}${distinction ? ` (${distinction})` : ''}${status === 'removed' ? ' (former member)' : ''}`);
+    for (const { agent_id: id, name, distinction, status } of content.people) {
+      labels.set(id, [name, distinction && `(${distinction})`, status === 'removed' && say('member-former-member')].filter(Boolean).join(' '));
     }
   }
   return labels;
@@ -71,8 +84,11 @@ async function readLabels(ids) {
 /** @type {(invitation: any, labels: Map<string, string>) => string} */
 const nameOf = ({ agent_id: id, name }, labels) => labels.get(id) ?? name ?? id;
 
-/** @param {string} time in the format of RFC 3339 */
-const localTime = (time) => dateAndTime(Date.parse(time) / 1000);
+/**
+ * @param {string} time in the format of RFC 3339
+ * @param {string} [language]
+ */
+const localTime = (time, language) => dateAndTime(Date.parse(time) / 1000, language);
 
 /**
  * @param {HTMLElement} row
@@ -81,10 +97,10 @@ const localTime = (time) => dateAndTime(Date.parse(time) / 1000);
  */
 function fillInvitation(row, invitation, labels) {
   const { agent_id: id, asked_by: asker, purpose, state, link } = invitation;
-  const [name, until] = [nameOf(invitation, labels), localTime(invitation.expires_at)];
+  const name = nameOf(invitation, labels);
   fillIn(row, 'name', name);
   fillIn(row, 'created', localTime(invitation.created_at));
-  fillIn(row, 'until', until);
+  fillIn(row, 'until', localTime(invitation.expires_at));
   if (asker) {
     fillIn(row, 'asker', labels.get(asker) ?? asker);
   }
@@ -92,7 +108,7 @@ function fillInvitation(row, invitation, labels) {
   const conditions = { joins, replaces: !joins, open: state === 'open', expired: state === 'expired', link: joins && link };
   ['queued', 'mailed_before', 'limit_reached', 'invalid'].forEach((mail) => showIf(row, mail, mailStates.get(id) === mail));
   Object.entries(conditions).forEach(([condition, holds]) => showIf(row, condition, holds));
-  offerMessage(row, { name, until, link });
+  offerMessage(row, { name, until: localTime(invitation.expires_at, chosenLanguage()?.value), link });
 }
 
 /** @param {string} text */
@@ -115,7 +131,8 @@ function showWaiting(part, identity, waiting, labels) {
     for (const action of ['renew', 'revoke']) {
       onClick(row, action, async (button) => {
         if (confirm(button.dataset.question)) {
-          await askRegistrar(identity, `/invitations/${action}`, { agent_id: invitation.agent_id });
+          const path = action === 'renew' ? withLanguage('/invitations/renew') : '/invitations/revoke';
+          await askRegistrar(identity, path, { agent_id: invitation.agent_id });
           mailStates.delete(invitation.agent_id);
           // Its link has ended, and a long list takes a while to read again.
           row.remove();
@@ -125,7 +142,7 @@ function showWaiting(part, identity, waiting, labels) {
       });
     }
   });
-  fillIn(part, 'matches', matches.length.toLocaleString());
+  fillIn(part, 'matches', figure(matches.length));
   showIf(part, 'many', waiting.length >= SEARCH_FROM || search.value);
   showIf(part, 'unlisted', matches.length > ROWS_MAX);
   showIf(part, 'unmatched', search.value && !matches.length);
@@ -151,15 +168,15 @@ export async function showInvitations(identity) {
     if (reading !== readings) {
       return;
     }
-    const { compare } = new Intl.Collator();
+    const { compare } = new Intl.Collator(localeOf());
     showWaiting(part, identity, waiting.sort((a, b) => compare(nameOf(a, labels), nameOf(b, labels))), labels);
     fillList(part, 'joined', latest, (row, invitation) => {
       row.querySelector('a')?.setAttribute('href', `/members/${invitation.agent_id}`);
       fillIn(row, 'name', nameOf(invitation, labels));
       fillIn(row, 'at', joinedAt(invitation) && localTime(joinedAt(invitation)));
     });
-    fillIn(part, 'waiting', waiting.length.toLocaleString() + more);
-    fillIn(part, 'joined', joined.length.toLocaleString() + more);
+    fillIn(part, 'waiting', figure(waiting.length) + more);
+    fillIn(part, 'joined', figure(joined.length) + more);
     showIf(part, 'earlier', joined.length > ROWS_MAX);
   };
   const all = [];

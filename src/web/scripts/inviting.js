@@ -2,7 +2,9 @@
 
 import { fillIn, onClick, showIf, showProblem } from './controls.js';
 import { readIdentity } from './identity.js';
-import { fillList, mailStates, offerMessage, showInvitations } from './invitations.js';
+import { fillList, mailStates, offerMessage, showInvitations, withLanguage } from './invitations.js';
+import { figure } from './locale.js';
+import { say } from './messages.js';
 import { showState } from './reading.js';
 import { askRegistrar } from './registrar.js';
 
@@ -12,6 +14,8 @@ import { askRegistrar } from './registrar.js';
  */
 
 const LIST_BYTES_MAX = 20 * 2 ** 20;
+// A long list takes minutes to upload and to invite.
+const LIST_ANSWER_MS = 900_000;
 const PREVIEW_ROWS_MAX = 100;
 
 /**
@@ -45,33 +49,35 @@ async function requestOf(identity, form) {
   const fields = new FormData(form);
   const [lines, file] = [String(fields.get('names')).trimEnd(), /** @type {File} */ (fields.get('list'))];
   if (Boolean(lines) === Boolean(file.name)) {
-    throw new Error(lines ? 'type names or choose a list, but not both' : 'type a name, or choose a list');
+    throw new Error(lines ? say('script-names-and-list') : say('script-no-names'));
   }
   if (lines) {
     // Empty lines are sent too, since the answer counts lines.
     const people = lines.split('\n').map(typedPerson);
-    return (confirm, namesakes) => askRegistrar(identity, '/invitations', { people, confirm, namesakes });
+    return (confirm, namesakes) => askRegistrar(identity, withLanguage('/invitations'), { people, confirm, namesakes }, LIST_ANSWER_MS);
   }
   if (file.size > LIST_BYTES_MAX) {
-    throw new Error('the list is larger than 20 MB');
+    throw new Error(say('script-list-too-large'));
   }
   const list = new Blob([await file.arrayBuffer()]);
   // The browser cannot read a file again once it was corrected, so it has to be chosen again.
   form.reset();
-  return (confirm) => askRegistrar(identity, `/invitations/upload?confirm=${confirm}`, list);
+  return (confirm) => askRegistrar(identity, withLanguage(`/invitations/upload?confirm=${confirm}`), list, LIST_ANSWER_MS);
 }
 
 /**
  * @param {HTMLElement} preview
  * @param {any} plan the registrar's answer
  */
-function showPlan(preview, { understood, problems, problem_count: problemCount, counts, people }) {
+function showPlan(preview, plan) {
+  const { problem_count: problemCount, counts, people } = plan;
   /** @type {(row: HTMLElement, text: string) => void} */
   const asText = (row, text) => { row.textContent = text; };
-  fillList(preview, 'understood', understood, asText);
-  fillList(preview, 'problems', problems, asText);
+  for (const name of ['understood', 'problems']) {
+    fillList(preview, name, plan[`${name}_messages`] ?? plan[name], asText);
+  }
   const figures = { problems: problemCount, new: counts.new, known: counts.invited, members: counts.member };
-  Object.entries(figures).forEach(([name, figure]) => fillIn(preview, name, figure.toLocaleString()));
+  Object.entries(figures).forEach(([name, count]) => fillIn(preview, name, figure(count)));
   fillList(preview, 'people', people.slice(0, PREVIEW_ROWS_MAX), (row, /** @type {any} */ person) => {
     fillIn(row, 'name', person.name);
     fillIn(row, 'address', person.email ?? '');
@@ -94,8 +100,8 @@ function showPlan(preview, { understood, problems, problem_count: problemCount, 
 function showInvited(result, { counts, people, table }) {
   const { mailed = 0 } = counts;
   people.forEach((/** @type {any} */ person) => mailStates.set(person.agent_id, person.mail));
-  fillIn(result, 'invited', counts.new.toLocaleString());
-  fillIn(result, 'mailed', mailed.toLocaleString());
+  fillIn(result, 'invited', figure(counts.new));
+  fillIn(result, 'mailed', figure(mailed));
   showIf(result, 'mailed', mailed);
   showIf(result, 'unmailed', mailed < counts.new + counts.invited);
   showIf(result, 'table', table);
@@ -125,6 +131,13 @@ async function enableInviting(page, identity) {
   };
   onClick(page, 'check', async () => check(await requestOf(identity, form), false));
   onClick(page, 'back', async () => enter(page, 'form'));
+  const languages = /** @type {HTMLSelectElement | null} */ (page.querySelector('select[name=language]'));
+  languages?.addEventListener('change', () => {
+    // The choice must outlast each reset of the form.
+    const { value } = languages;
+    [...languages.options].forEach((option) => { option.defaultSelected = option.value === value; });
+    showInvitations(identity).catch(showProblem);
+  });
   showState(page, 'form');
   await showInvitations(identity);
 }

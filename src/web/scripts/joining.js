@@ -2,15 +2,18 @@
 
 import { Key, readUnverified, sha256 } from '../../../clients/js/signing.js';
 import { deviceName, persistKeys } from './browser.js';
-import { dateAndTime, enableCopying, fillIn, onClick, showIf } from './controls.js';
+import { enableCopying, fillIn, onClick, showIf } from './controls.js';
 import { askAboutKey, pageFor, registration, tellRegistrar, USUAL_REGISTRAR } from './devices.js';
 import { JOINING, OTHER_PERSON, readIdentities, readIdentity } from './identity.js';
+import { dateAndTime } from './locale.js';
 import { isClockWrong, signIn } from './pass.js';
 import { forgetJoining, rememberName, saveJoining, switchTo } from './people.js';
 import { keyFault, surroundingApp } from './preflight.js';
 import { showState } from './reading.js';
 import { keyOfCode, newCode } from './recovery.js';
+import { fillRefusal } from './refusals.js';
 import { askRegistrar } from './registrar.js';
+import { askForGenesis, askNode } from './requests.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
 /** @typedef {Pick<Identity, 'cluster' | 'genesis' | 'registrar'>} Site */
@@ -89,7 +92,7 @@ async function needsCode(identity) {
  */
 async function welcome(identity) {
   const { agent, cluster, genesis, pair, since, registrar, isInvited } = identity;
-  const answer = await fetch(`/read/agents/${encodeURIComponent(agent)}`);
+  const answer = await askNode(`/read/agents/${encodeURIComponent(agent)}`);
   const { name, type } = answer.ok ? await answer.json() : identity;
   const isKept = await persistKeys();
   const code = isInvited && !isKept && await needsCode(identity) ? newCode() : undefined;
@@ -104,7 +107,7 @@ async function welcome(identity) {
  * @param {any} refusal
  */
 async function refused(identity, refusal) {
-  fillIn(page, 'refusal', refusal.message);
+  await fillRefusal(page, refusal.problem);
   await forgetJoining(identity);
   return refusal.code === 'used' ? 'used' : 'refused';
 }
@@ -273,7 +276,7 @@ async function enableJoining() {
   if (fault) {
     return fault;
   }
-  const answer = await fetch('/api/v1/consensus/genesis', { cache: 'no-store' });
+  const answer = await askForGenesis();
   if (!answer.ok) {
     return 'unreachable';
   }

@@ -2,9 +2,11 @@
 
 import { Key } from '../../../clients/js/signing.js';
 import { deviceName, persistKeys } from './browser.js';
-import { dateAndTime, enableCopying, fillIn, onClick, showIf, showProblem } from './controls.js';
+import { enableCopying, fillIn, onClick, showIf, showProblem } from './controls.js';
 import { deviceStatement, pageFor, tellRegistrar, withRegistrar } from './devices.js';
 import { JOINING, OTHER_PERSON, readIdentities, readIdentity } from './identity.js';
+import { dateAndTime } from './locale.js';
+import { say } from './messages.js';
 import { signIn, signOut } from './pass.js';
 import { forgetPerson, rememberName, switchTo, updateIdentity } from './people.js';
 import { showState } from './reading.js';
@@ -38,8 +40,8 @@ function showList(name, items, describe) {
  * @param {Device} device
  */
 function describeDevice(row, { name, is_code: isCode, is_replacement: isReplacement, since }) {
-  const title = isCode ? `Recovery code${name ? `, used in ${name}` : ''}` : name;
-  fillIn(row, 'device', title ?? 'Device without a name');
+  const codeTitle = name ? say('script-used-code', { name }) : say('join-recovery-code');
+  fillIn(row, 'device', isCode ? codeTitle : name ?? say('script-unnamed-device'));
   fillIn(row, 'since', since ? dateAndTime(since) : '');
   showIf(row, 'since', since);
   showIf(row, 'replacement', isReplacement);

@@ -62,9 +62,9 @@ function enableColour(swatch) {
   swatch.hidden = false;
   colour.addEventListener('input', showColour);
   swatch.addEventListener('input', () => { colour.value = swatch.value; });
-  // The refusal of a pale colour ends with a readable one.
+  // The English refusal of a pale colour ends with a readable one.
   new MutationObserver(() => {
-    darker.value = refusal.textContent?.match(/#[0-9a-f]{6}$/)?.[0] ?? '';
+    darker.value = refusal.dataset.detail?.match(/#[0-9a-f]{6}$/)?.[0] ?? '';
     darker.hidden = !darker.value;
   }).observe(refusal, { childList: true });
   // The button submits the form afterwards.

@@ -2,9 +2,8 @@
 
 import { fillIn, onClick, showIf, showProblem } from './controls.js';
 import { readerIdentity } from './identity.js';
-import { postJson } from './pass.js';
 import { showState } from './reading.js';
-import { askRegistrar, registrarAnswer } from './registrar.js';
+import { askRegistrar, postToRegistrar } from './registrar.js';
 
 /**
  * @typedef {import('./identity.js').Identity} Identity
@@ -67,7 +66,7 @@ function offerConfirming(token, identity) {
     if (identity) {
       showSettings(await askRegistrar(identity, '/mail', { command: { confirm: token } }));
     } else {
-      const confirmed = await registrarAnswer(await postJson(`${page.dataset.mail}/mail/confirm`, { token }));
+      const confirmed = await postToRegistrar(`${page.dataset.mail}/mail/confirm`, JSON.stringify({ token }));
       fillIn(page, 'confirmed', confirmed.address);
       showState(page, 'confirmed');
     }

@@ -2,6 +2,7 @@
 
 import { Key } from '../../../clients/js/signing.js';
 import { JOINING, OTHER_PERSON, readerIdentity, readIdentities, readIdentity } from './identity.js';
+import { askNode, clockDifference } from './requests.js';
 
 /** @typedef {import('./identity.js').Identity} Identity */
 
@@ -13,10 +14,15 @@ const CLOCK_ERROR_MS_MAX = 240_000;
 // refuses the cookie.
 const SIGNED_IN_AT = 'aegis-signed-in-at';
 
+// A node refuses a read with one of these statuses if the pass has expired.
+export const DENIED = [401, 403, 404];
+
 let passRenewedAt = 0;
+/** @type {Promise<boolean> | undefined} */
+let renewal;
 
 /** @param {Response} answer */
-export const isClockWrong = (answer) => Math.abs(Date.parse(answer.headers.get('date') ?? '') - Date.now()) > CLOCK_ERROR_MS_MAX;
+export const isClockWrong = (answer) => Math.abs(clockDifference(answer)) > CLOCK_ERROR_MS_MAX;
 
 /**
  * Exchanges a new read pass for a cookie that no script can read. Returns why the node has refused it, or `undefined`.
@@ -48,35 +54,49 @@ export const signOut = () => postJson('/sign-out', {});
  * @param {string} path
  * @param {Record<string, any>} body
  */
-export const postJson = (path, body) => (
-  fetch(path, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })
+const postJson = (path, body) => (
+  askNode(path, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })
 );
 
 /** @param {string | undefined} name */
 export const showNotice = (name) => document.querySelector(`[data-notice="${name}"]`)?.removeAttribute('hidden');
 
-/** Renews the pass of the page's reader, since a page can stay open for longer than a pass is valid. */
-export async function renewPass() {
+async function signInAgain() {
   const identity = globalThis.isSecureContext && Date.now() - passRenewedAt > SIGN_IN_AGAIN_MS && await readerIdentity();
-  if (identity) {
-    const refusal = await signIn(identity);
-    showNotice(refusal);
-    document.querySelector(`[data-notice="${refusal}"]`)?.scrollIntoView();
-    passRenewedAt = refusal ? 0 : Date.now();
+  if (!identity) {
+    return false;
   }
+  const refusal = await signIn(identity);
+  showNotice(refusal);
+  document.querySelector(`[data-notice="${refusal}"]`)?.scrollIntoView();
+  passRenewedAt = refusal ? 0 : Date.now();
+  return !refusal;
 }
 
 /**
- * Sends a request of a client. It reads with the read pass, which the API itself does not accept.
+ * Renews the pass of the page's reader, since a page can stay open for longer than a pass is valid. Returns whether there
+ * is a new pass.
+ */
+export function renewPass() {
+  renewal ??= signInAgain().finally(() => { renewal = undefined; });
+  return renewal;
+}
+
+/**
+ * Sends a request of a client. It reads with the read pass, which the API itself does not accept. It waits for a new pass
+ * only if the present one does not work.
  * @param {string} url
  * @param {RequestInit} request
  */
 export async function fetchWithPass(url, request) {
   if (request.method !== 'GET') {
-    return fetch(url, request);
+    return askNode(url, request);
   }
-  await renewPass();
-  return fetch(url.replace('/api/v1/consensus/', '/read/'), request);
+  const renewed = renewPass();
+  renewed.catch(console.error);
+  const read = () => askNode(url.replace('/api/v1/consensus/', '/read/'), request);
+  const answer = await read();
+  return DENIED.includes(answer.status) && await renewed ? read() : answer;
 }
 
 /**

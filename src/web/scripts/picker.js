@@ -1,7 +1,7 @@
 // Lets the list of a picker follow what is typed into its search field. The chosen people stay in the list.
 
 import { localise } from './locale.js';
-import { pause, requestPage } from './reading.js';
+import { pause, requestPage } from './requests.js';
 
 // The search waits for a pause in typing of this length.
 const TYPING_MS = 150;

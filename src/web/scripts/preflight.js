@@ -3,13 +3,15 @@
 import { Key } from '../../../clients/js/signing.js';
 import { recognise } from './browser.js';
 import { forgetIdentity, readIdentity, saveIdentity } from './identity.js';
-import { pause } from './reading.js';
+import { say } from './messages.js';
+import { pause } from './requests.js';
 
 /** @type {import('./browser.js').Signs} */
 const APPS = [
   ['Instagram', /Instagram/], ['Facebook', /FBAN|FBAV|FB_IAB/], ['LinkedIn', /LinkedInApp/], ['WeChat', /MicroMessenger/],
-  ['LINE', /\bLine\//], ['Snapchat', /Snapchat/], ['TikTok', /musical_ly|Bytedance/], ['the Google app', /\bGSA\//],
-  ['another app', /; wv\)|(iPhone|iPad)(?!.*Safari\/)/],
+  ['LINE', /\bLine\//], ['Snapchat', /Snapchat/], ['TikTok', /musical_ly|Bytedance/],
+  [say('script-google-app'), /\bGSA\//],
+  [say('script-another-app'), /; wv\)|(iPhone|iPad)(?!.*Safari\/)/],
 ];
 const PROBE = 'probe';
 // The storage of some browsers never answers.

@@ -4,7 +4,8 @@ import { BaseClient } from '../../../clients/js/base.js';
 import { Inconclusive, Invalid, Refused, Undecided } from '../../../clients/js/errors.js';
 import { readIdentity } from './identity.js';
 import { fetchWithPass } from './pass.js';
-import { pause, showState } from './reading.js';
+import { showState } from './reading.js';
+import { askForGenesis, pause } from './requests.js';
 import { differences } from './shown.js';
 
 // While a result has no certificate, the page waits for it again after this time.
@@ -30,7 +31,7 @@ function showsWinners(shown, { rules = {}, winner = '', elected = [winner], tied
 /** @param {HTMLElement} proof */
 async function verifyShown(proof) {
   const identity = await readIdentity();
-  const genesis = identity?.genesis ?? await (await fetch('/api/v1/consensus/genesis')).text();
+  const genesis = identity?.genesis ?? await (await askForGenesis()).text();
   const client = new BaseClient(location.origin, identity?.agent, undefined, { genesis, timeoutS: 10, fetch: fetchWithPass });
   const decision = await client.wait(proof.dataset.proof ?? '', 20);
   // The certificate has ended the hiding of the answers, so the page can name the winners now.

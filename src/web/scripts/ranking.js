@@ -1,5 +1,7 @@
 // A ranking by taps or keys. It moves rows that the node has written, and writes none.
 
+import { say } from './messages.js';
+
 /**
  * Returns the ranked options, best first. Options with the same rank are in an array of their own.
  * @param {ParentNode} form
@@ -76,7 +78,7 @@ export function enableRanking(form, changed) {
     const place = places[[...mine.children].indexOf(row)];
     const status = form.querySelector('[data-moved]');
     if (status) {
-      status.textContent = `${name(row)}: ${place ?? '–'}`;
+      status.textContent = say('language-labelled', { label: name(row), value: place ?? '–' });
     }
   });
   refresh();

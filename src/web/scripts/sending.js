@@ -5,7 +5,9 @@ import { Mismatch, Refused, Unanswered, Unserved } from '../../../clients/js/err
 import { Key } from '../../../clients/js/signing.js';
 import { readerIdentity } from './identity.js';
 import { fetchWithPass } from './pass.js';
-import { pause, showState } from './reading.js';
+import { showState } from './reading.js';
+import { fillRefusal } from './refusals.js';
+import { pause } from './requests.js';
 
 // While no node answers, the request is sent again after this time.
 const SEND_AGAIN_MS = 3_000;
@@ -18,6 +20,22 @@ export async function signingClient(fetch = fetchWithPass) {
   }
   const { agent, genesis, pair } = identity;
   return new BaseClient(location.origin, agent, await Key.fromPair(pair), { genesis, timeoutS: 10, fetch });
+}
+
+/**
+ * Returns the problem of a refusal for people, who know neither the names of the API's fields nor the ids of members.
+ * @param {HTMLFormElement} form
+ * @param {Refused} refusal
+ * @returns {import('./refusals.js').Problem}
+ */
+function withNames(form, { detail, problem }) {
+  const member = /** @type {HTMLInputElement | null} */ (form.querySelector('input[data-name]'));
+  const named = (/** @type {string} */ word) => (word === member?.value && member.dataset.name) || word;
+  return {
+    ...problem,
+    detail: detail.replace(/^`\w+`: /, '').replaceAll('`', '').replace(/^\S+/, named),
+    arguments: Object.fromEntries(Object.entries(problem.arguments ?? {}).map(([name, value]) => [name, named(value)])),
+  };
 }
 
 /**
@@ -39,12 +57,8 @@ export async function untilAnswered(form, client, send) {
         attempt = () => client.send(request);
       } else if (!(error instanceof Unserved)) {
         console.error(error);
-        const detail = form.querySelector('[data-fill=refusal]');
-        if (detail && error instanceof Refused) {
-          // People know neither the names of the API's fields nor the ids of members.
-          const member = /** @type {HTMLInputElement | null} */ (form.querySelector('input[data-name]'));
-          const words = error.detail.replace(/^`\w+`: /, '').replaceAll('`', '').split(' ');
-          detail.textContent = words.map((word, place) => (!place && word === member?.value ? member.dataset.name : word)).join(' ');
+        if (error instanceof Refused) {
+          await fillRefusal(form, withNames(form, error));
         }
         const state = error instanceof Refused ? 'refused' : 'failed';
         showState(form, error instanceof Mismatch ? 'different' : state);

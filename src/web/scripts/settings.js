@@ -1,34 +1,52 @@
 // Compares the settings that a page shows in words with the document that an author would sign.
 
 import { zoneOffsets } from '../../../clients/js/zones.js';
+import { say } from './messages.js';
 
 const ZONE_PATH = 'metadata/aegis/time_zone';
 
 /**
- * The words for the values of settings. `pages/proposing/choices.rs` has the same ones.
+ * The words for the values of settings. `pages/proposing/choices.rs` names the same messages.
  * @type {Record<string, Record<string, string>>}
  */
 const SETTING_WORDS = {
   method: {
-    simple_majority: 'A simple majority',
-    super_majority: 'At least two thirds',
-    unanimous: 'Everybody must agree',
-    confidence_weighted: 'Surer votes count more',
-    quadratic: 'Voters spend credits',
-    ranked_choice: 'The weakest drops out in turn',
-    condorcet: 'The winner beats each other one',
-    plurality: 'The most votes win',
-    approval: 'The most approvals win',
-    budget: 'Each voter has an equal share',
+    simple_majority: say('setting-simple-majority'),
+    super_majority: say('setting-least-two-thirds'),
+    unanimous: say('setting-everybody-must-agree'),
+    confidence_weighted: say('setting-surer-votes-count-more'),
+    quadratic: say('setting-voters-spend-credits'),
+    ranked_choice: say('setting-weakest-drops-out-turn'),
+    condorcet: say('setting-winner-beats-each'),
+    plurality: say('setting-most-votes-win'),
+    approval: say('setting-most-approvals-win'),
+    budget: say('setting-each-voter-equal-share'),
   },
-  category: { significant: 'Significant', critical: 'Critical' },
-  'metadata/aegis/results': { always: 'Visible at once', at_end: 'Hidden until voting ends', secret: 'Secret' },
-  'metadata/aegis/tie': { undecided: 'A tie decides nothing', by_id: 'The one listed first wins' },
-  'metadata/aegis/complete': { true: 'Is spent by raising the shares' },
-  'metadata/aegis/majority': { absolute: 'More than half of the votes', present: 'A majority of all who are present' },
-  'metadata/aegis/none_of_these': { true: 'The seat stays empty' },
-  open: { true: 'At once' },
-  'electorate/types': { human: 'Only people' },
+  category: { significant: say('setting-significant'), critical: say('setting-critical') },
+  'metadata/aegis/results': {
+    always: say('setting-visible-once'),
+    at_end: say('setting-hidden-until-voting-ends'),
+    secret: say('setting-secret'),
+  },
+  'metadata/aegis/tie': { undecided: say('setting-tie-decides-nothing'), by_id: say('setting-one-listed-first-wins') },
+  'metadata/aegis/complete': { true: say('setting-spent-raising-shares') },
+  'metadata/aegis/majority': {
+    absolute: say('setting-more-than-half-votes'),
+    present: say('setting-majority-all-who-present'),
+  },
+  'metadata/aegis/none_of_these': { true: say('setting-seat-stays-empty') },
+  open: { true: say('setting-once') },
+  'electorate/types': { human: say('setting-only-people') },
+};
+
+/** @type {Record<string, (count: number) => string>} */
+const COUNTED = {
+  months: (count) => say('time-months', { count }),
+  weeks: (count) => say('time-weeks', { count }),
+  days: (count) => say('time-days', { count }),
+  hours: (count) => say('time-hours', { count }),
+  minutes: (count) => say('time-minutes', { count }),
+  seconds: (count) => say('time-seconds', { count }),
 };
 
 // `differences` compares the texts and the names of the options. The cluster accepts only the author's own space.
@@ -60,20 +78,19 @@ function settingsOf(value, path = '') {
  * @param {any} value
  */
 function settingInWords(path, value) {
-  const counted = (/** @type {number} */ count, units = '') => `${count} ${count === 1 ? units.slice(0, -1) : units}`;
   if (path in SETTING_WORDS) {
     return SETTING_WORDS[path]?.[value];
   }
   if (['voting_period_s', 'metadata/aegis/hold_s', 'metadata/review/after_s'].includes(path)) {
     const units = Object.entries({ days: 86_400, hours: 3_600, minutes: 60 });
     const [unit, length] = units.find(([, seconds]) => value % seconds === 0) ?? ['seconds', 1];
-    return counted(value / length, unit);
+    return COUNTED[unit]?.(value / length);
   }
   if (path === 'metadata/review/expect') {
     return value;
   }
   if (path.includes('/every/')) {
-    return counted(value, path.split('/').pop());
+    return COUNTED[path.split('/').pop() ?? '']?.(value);
   }
   if (Number.isInteger(value)) {
     return `${value}`.replace(/\B(?=(\d{3})+$)/g, '\u202f');

@@ -1,17 +1,19 @@
 // Offers a message about an open vote, which members can paste into their own chat or mail.
 
+import { say } from './messages.js';
+
 for (const part of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-share]'))) {
   /** @param {string} selector */
   const within = (selector) => /** @type {HTMLElement} */ (part.querySelector(selector));
   part.hidden = false;
   part.ontoggle = () => {
-    within('bdi').textContent = document.querySelector('h1')?.textContent ?? '';
-    within('bdi + span').textContent = location.origin + location.pathname;
+    within('.words > bdi:last-of-type').textContent = document.querySelector('h1')?.textContent ?? '';
+    within('.words > span').textContent = location.origin + location.pathname;
   };
   within('button').onclick = async () => {
     try {
       await navigator.clipboard.writeText(within('.words').textContent ?? '');
-      within('[role=status]').textContent = 'Copied.';
+      within('[role=status]').textContent = say('keys-copied');
     } catch {
       // The browser does not let pages copy, so the member has to do it.
       getSelection()?.selectAllChildren(within('.words'));

@@ -2,6 +2,7 @@
 
 import { draftHeaders } from './draftpass.js';
 import { fetchWithPass } from './pass.js';
+import { askNode } from './requests.js';
 
 /**
  * Returns a `fetch` for a client, which sends its signed proposal to the draft's route.
@@ -14,5 +15,5 @@ export const fetchForDraft = (draft, version) => async (url, request) => {
     return fetchWithPass(url, request);
   }
   const body = `{"version":${JSON.stringify(version)},"proposal":${request.body}}`;
-  return fetch(`/api/v1/consensus/drafts/${draft}/submit`, { ...request, headers: await draftHeaders(), body });
+  return askNode(`/api/v1/consensus/drafts/${draft}/submit`, { ...request, headers: await draftHeaders(), body });
 };

@@ -2,6 +2,8 @@
 
 import { Mismatch } from '../../../clients/js/errors.js';
 import { Challenge } from './challenge.js';
+import { figure } from './locale.js';
+import { say } from './messages.js';
 import { enableRanking, rankingOf } from './ranking.js';
 import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
@@ -62,7 +64,8 @@ function summarise(form) {
   const label = (/** @type {string} */ id) => (
     form.querySelector(`[data-signed="${CSS.escape(`option.${id}`)}"], [data-side="${CSS.escape(id)}"]`)?.textContent ?? id
   );
-  const list = (/** @type {string[]} */ parts) => parts.join(parts.some((part) => part.includes(',')) ? '; ' : ', ');
+  const comma = say('language-comma');
+  const list = (/** @type {string[]} */ parts) => parts.join(parts.some((part) => part.includes(comma.trim())) ? '; ' : comma);
   /** @param {Answer | undefined} answer */
   const written = (answer) => {
     if (answer === undefined) {
@@ -72,7 +75,7 @@ function summarise(form) {
       return label(answer);
     }
     if (!Array.isArray(answer)) {
-      return list(Object.entries(answer).map(([id, count]) => `${label(id)}: ${count}`));
+      return list(Object.entries(answer).map(([id, count]) => say('language-labelled', { label: label(id), value: count })));
     }
     const isRanking = form.dataset.ballot === 'ranking';
     return list(answer.map((rank, place) => (
@@ -82,7 +85,7 @@ function summarise(form) {
   /** @param {string} name @param {string | number} value */
   const fill = (name, value) => {
     for (const output of form.querySelectorAll(`[data-fill="${name}"]`)) {
-      output.textContent = typeof value === 'number' ? value.toLocaleString(navigator.languages, { numberingSystem: 'latn' }) : value;
+      output.textContent = typeof value === 'number' ? figure(value) : value;
     }
   };
   fill('answer', written(answerOf(form)));

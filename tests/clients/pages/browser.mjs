@@ -1,11 +1,13 @@
 // A real browser that examines each page: it must not break its own content security policy, must fit on a narrow phone,
-// must stay small, and must have no barrier that axe can find, in the light and in the dark theme.
+// must stay small, and must have no barrier that axe can find, in the light and in the dark theme. All its words must
+// come from the catalogues.
 
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import axe from 'axe-core';
 import { Key } from '../../../clients/js/signing.js';
+import { PseudoReader } from './pseudo.mjs';
 
 const { chromium } = createRequire(import.meta.url)('playwright-core');
 
@@ -20,6 +22,8 @@ export const browser = await chromium.launch({
   executablePath,
   args: ['--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
 });
+
+const pseudoReader = new PseudoReader(browser, PHONE);
 
 /** @type {string[]} */
 export const faults = [];
@@ -37,6 +41,7 @@ process.once('uncaughtException', async (error) => {
 export async function openWindow(options = {}) {
   // Caddy signs the certificate of the site itself.
   const context = await browser.newContext({ viewport: DESK, ignoreHTTPSErrors: true, ...options });
+  context.on('page', (opened) => pseudoReader.follow(opened));
   const page = await context.newPage();
   page.setDefaultTimeout(20_000);
   page.on('pageerror', (error) => faults.push(`error: ${error.message}`));
@@ -57,9 +62,7 @@ export async function openWindow(options = {}) {
   return page;
 }
 
-/** Examines the page that is open. */
-export async function examine(page, name) {
-  await page.waitForLoadState();
+async function examineThemes(page, name) {
   for (const [theme, viewport] of [['light', DESK], ['dark', PHONE]]) {
     await page.emulateMedia({ colorScheme: theme });
     await page.setViewportSize(viewport);
@@ -76,12 +79,22 @@ export async function examine(page, name) {
   await page.setViewportSize(DESK);
 }
 
-/** Opens the link of an invitation, joins, confirms the recovery code, and waits for the first page. Returns the code. */
+/** Examines the page that is open. */
+export async function examine(page, name) {
+  await page.waitForLoadState();
+  const [inPseudoLocale] = await Promise.all([pseudoReader.faultsOf(page), examineThemes(page, name)]);
+  faults.push(...inPseudoLocale.map((fault) => `${name}, pseudo-locale: ${fault}`));
+}
+
+/**
+ * Joins in any language, confirms the recovery code, and waits for the first page. Returns the code. Without a link, the
+ * invitation must be open already.
+ */
 export async function join(page, link) {
-  await page.goto(link);
-  await page.getByRole('button', { name: 'Join' }).click();
+  if (link) await page.goto(link);
+  await page.locator('[data-do=join]').click();
   const code = await page.locator('[data-fill=code]').filter({ hasText: /\w{4} \w{4}/ }).innerText();
-  await page.getByRole('button', { name: 'I have saved the code' }).click();
+  await page.locator('[data-do=confirm]').click();
   await page.waitForURL((url) => url.pathname === '/');
   await page.locator('html[data-reader]:not([data-reader=""])').waitFor();
   return code;

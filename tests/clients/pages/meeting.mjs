@@ -119,7 +119,7 @@ for (const n of [14, 15]) {
 await secretary.goto(address);
 for (const page of [chair, secretary, holder]) {
   await press(page, 'I am here');
-  await sees(page, 'You are signed in.');
+  await sees(page, 'You are marked as present.');
 }
 await holder.goto(`${site}/${motion}`);
 await follow(holder, 'Propose an amendment');

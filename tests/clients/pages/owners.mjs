@@ -62,7 +62,7 @@ async function stalledUpload(asker) {
           stream.close();
         };
       };
-      const answer = fetch(url, { ...request, body: new ReadableStream({ start }), duplex: 'half' });
+      const answer = fetch(url, { ...request, body: new ReadableStream({ start }), duplex: 'half', signal: null });
       resolve();
       return answer;
     };

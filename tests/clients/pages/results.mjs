@@ -6,7 +6,7 @@ import { addAgent, addMember, aegis, createSpace, site } from './site.mjs';
 
 const space = await createSpace();
 const [ann, ben, cem, dara, eve] = await Promise.all([
-  addMember(space, 'Ann Müller', { locale: 'de-DE', timezoneId: 'Europe/Berlin' }),
+  addMember(space, 'Ann Müller', { locale: 'en-DE', timezoneId: 'Europe/Berlin' }),
   addAgent(space, '李小本'), addAgent(space, 'جميل حداد'), addAgent(space, 'Дарья Орлова'), addAgent(space, 'Eve <b>'),
 ]);
 const { page } = ann;
@@ -20,7 +20,7 @@ await eve.run('act', 'delegate', dara.id);
 const roof = await propose('A new roof', '--description', 'The old one leaks.', '--content', '{"sum": 100.0}', '--open');
 await page.goto(`${site}/${roof}`);
 await page.getByText('Proposed by 李小本').waitFor();
-assert.match(await page.locator('time').first().innerText(), /^(Montag|Dienstag|Mittwoch|Donnerstag|Freitag|Samstag|Sonntag), \d/);
+assert.match(await page.locator('time').first().innerText(), /^\w+day, \d+ \w+.* \d\d?:\d\d$/);
 await page.getByText('Give a reason').click();
 const reason = page.getByLabel('Your reason');
 await reason.fill('It drips');
@@ -121,7 +121,7 @@ assert.equal(await textOf('#outcome'), '1 of 3 funded Funded: Trees.');
 assert.match(await textOf('#count tbody'), /^Trees 3 1\.500 Yes Pond 2 2\.800 No Bench 0 900 No/);
 await examine(page, 'budget-result');
 await page.goto(`${site}/${later}`);
-const inBerlin = (options) => summer.toLocaleString('de-DE', { timeZone: 'Europe/Berlin', ...options });
+const inBerlin = (options) => summer.toLocaleString('en-DE', { timeZone: 'Europe/Berlin', ...options });
 const opens = `Opens ${inBerlin({ weekday: 'long' })}.*${inBerlin({ hour: 'numeric', minute: '2-digit' }).replace(/^0/, '')}`;
 assert.match(await textOf('main'), new RegExp(opens));
 

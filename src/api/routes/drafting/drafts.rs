@@ -10,6 +10,7 @@ use aegis_drafts::{
     Crdt, DraftId, DraftRefusal, DraftState, DraftText, SuggestionStatus, Texts, draft,
 };
 use aegis_ledger::{AgentId, Archive};
+use aegis_web::ProblemReason;
 use http::StatusCode;
 
 use super::access::{
@@ -81,11 +82,10 @@ fn check_draft_count(objects: &Objects, owner: &AgentId) -> Result<(), Problem> 
         return Ok(());
     }
     let detail = format!("an agent can own {DRAFTS_PER_OWNER_MAX} drafts; submit or delete one");
-    Err(Problem::new(
-        StatusCode::CONFLICT,
-        "too_many_drafts",
-        detail,
-    ))
+    Err(
+        Problem::new(StatusCode::CONFLICT, "too_many_drafts", detail)
+            .with_reason(ProblemReason::too_many_drafts(DRAFTS_PER_OWNER_MAX)),
+    )
 }
 
 /// The position of a draft in the list, in which the last changed comes first.

@@ -15,6 +15,7 @@ use aegis_ledger::{
     Answer, Archive, LogIndex, Principal, ProposalNo, ProposalRecord, Receipt, Record as _,
     Refusal, RequestRecord, STATEMENT_BYTES_MAX, key,
 };
+use aegis_web::ProblemReason;
 use serde_json::{Map, Value};
 use zeroize::Zeroizing;
 
@@ -90,7 +91,8 @@ fn read_draft(
     let crdt = objects.get(&ObjectKey::Draft(id.clone()))?;
     let draft = visible_draft(crdt, caller)?;
     if draft.role(&caller.actor.agent) != DraftRole::Owner {
-        return Err(Problem::forbidden("only the owner can submit a draft"));
+        return Err(Problem::forbidden("only the owner can submit a draft")
+            .with_reason(ProblemReason::draft_forbidden()));
     }
     if !crdt.knows(version) {
         return Err(DraftRefusal::UnknownVersion.into());

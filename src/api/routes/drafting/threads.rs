@@ -7,6 +7,7 @@ use aegis_answers::comments::{
 use aegis_drafting::{ObjectKey, Objects};
 use aegis_drafts::{CommentView, Crdt, Delta, DraftState, NoteId, Thread, Writer};
 use aegis_ledger::{AgentId, Archive, Principal, ProposalNo, Refusal, SpaceId, Status, query};
+use aegis_web::ProblemReason;
 use http::StatusCode;
 
 use super::access::{caller, drafting, read_objects, writing_caller};
@@ -86,16 +87,18 @@ impl ThreadSubject {
     }
 
     fn check_open(&self) -> Result<(), Problem> {
-        let detail = match self.state {
+        let (detail, reason) = match self.state {
             ThreadState::Open => return Ok(()),
-            ThreadState::Paused => "nobody can comment during a hidden or secret vote",
-            ThreadState::Closed => "only a proposal in review or in voting accepts comments",
+            ThreadState::Paused => (
+                "nobody can comment during a hidden or secret vote",
+                ProblemReason::comments_paused(),
+            ),
+            ThreadState::Closed => (
+                "only a proposal in review or in voting accepts comments",
+                ProblemReason::comments_closed(),
+            ),
         };
-        Err(Problem::new(
-            StatusCode::CONFLICT,
-            "thread_read_only",
-            detail,
-        ))
+        Err(Problem::new(StatusCode::CONFLICT, "thread_read_only", detail).with_reason(reason))
     }
 
     fn thread(

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use aegis_answers::plain;
 use aegis_client::trusted;
 use aegis_crypto::Digest;
-use aegis_explain::{DecisionTexts, Explanation};
+use aegis_explain::{DecisionTexts, Explanation, OptionLabels};
 use aegis_ledger::meetings::NAME_SUBJECT;
 use aegis_ledger::{AgentId, Genesis, Statement, without_salt};
 use aegis_verify::{ProvenBundle, ProvenMinutes};
@@ -119,7 +119,9 @@ fn describe(minutes: &ProvenMinutes, vote: &ProvenBundle) -> String {
             );
             Some(format!(
                 "\nBy lot, recorded by {chair} and {witness}: {}",
-                lot.winners.join(", ")
+                OptionLabels::of_document(vote.document().as_bytes())
+                    .names(&lot.winners)
+                    .join(", ")
             ))
         });
     format!("{}{}", to_text(&explanation), lot.unwrap_or_default())

@@ -59,7 +59,7 @@ pub(super) async fn examine(
 }
 
 fn render(diagnosis: &Diagnosis) -> String {
-    let mut text = diagnosis.health.headline.clone();
+    let mut text = diagnosis.health.headline.to_string();
     for finding in &diagnosis.findings {
         let node = finding.node.as_deref().map_or("cluster".into(), plain);
         let since = finding

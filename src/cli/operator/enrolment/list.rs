@@ -3,6 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use aegis_files::secret;
+use aegis_language::ToText;
 use aegis_ledger::{AgentId, SpaceId};
 use aegis_registrar::lists::{BYTES_MAX, KnownPerson, ListPlan, MemberList, PlanRules, RowStep};
 use clap::Args;
@@ -134,14 +135,14 @@ fn summary(plan: &ListPlan) -> String {
     let understood = &plan.understood;
     let mut columns = TextTable::new(&["COLUMN", "READ AS"]);
     for column in &understood.columns {
-        columns.row(&[&column.heading, &column.meaning]);
+        columns.row(&[&column.heading, &column.meaning.to_text()]);
     }
-    let format = plain(&understood.format);
+    let format = plain(&understood.format.to_string());
     let mut parts = vec![format!("The list is {format}."), columns.to_string()];
     if !plan.rows.is_empty() {
         parts.push(first_people(plan));
     }
-    let notes = understood.notes.iter().map(|note| plain(note).to_string());
+    let notes = understood.notes.iter().map(|note| plain(&note.to_string()));
     let mut lines: Vec<_> = notes.collect();
     let refused = plan.refused.iter().take(SHOWN_REFUSED);
     lines.extend(refused.map(|row| format!("Refused line {}: {}.", row.line, row.reason)));

@@ -199,8 +199,10 @@ fn finding(last: Option<(u32, EncryptedBallot)>, proposal: &Proposal) -> Finding
     if round != proposal.state.round || secret.is_some_and(|it| it.stage == SecretRoundStage::Void)
     {
         let why = secret.and_then(repeated_round);
-        let why =
-            why.unwrap_or_else(|| format!("the ballot is of round {round}, which was repeated"));
+        let why = why.map_or_else(
+            || format!("the ballot is of round {round}, which was repeated"),
+            |why| why.to_string(),
+        );
         return Finding::Missing(why);
     }
     match proposal.status == Status::Cancelled {

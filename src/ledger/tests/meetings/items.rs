@@ -2,8 +2,8 @@
 
 use aegis_ledger::MeetingFault::*;
 use aegis_ledger::*;
-use aegis_testkit::agent;
 use aegis_testkit::room::*;
+use aegis_testkit::{ADMINISTRATOR, agent};
 use serde_json::{Value, json};
 
 use super::{assert_is, refuses, running, settings};
@@ -178,7 +178,12 @@ fn take_step(
     proposal: ProposalNo,
     step: Step,
 ) -> Result<Receipt, Refusal> {
-    room.world.act(by, Ordered::Step { proposal, step })
+    let signer = match &by {
+        Principal::Agent(id) => id.as_str()[1..].parse().unwrap(),
+        _ => ADMINISTRATOR,
+    };
+    room.world
+        .order_by(by, signer, Ordered::Step { proposal, step })
 }
 
 fn cancel(room: &mut Room, no: ProposalNo) {

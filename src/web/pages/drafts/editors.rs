@@ -1,6 +1,7 @@
 //! The form on which a draft's owner chooses its editors.
 
 use aegis_answers::drafts::Draft;
+use aegis_language::t;
 use askama::Template;
 
 use super::shown_title;
@@ -13,7 +14,7 @@ use crate::shell::Shell;
 
 const EDITORS: PickerField = PickerField {
     name: "editor",
-    legend: "Editors",
+    legend: || t!("draft-editors"),
     is_multiple: true,
 };
 
@@ -41,5 +42,11 @@ pub(super) async fn page(
         draft,
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::Discussing, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Discussing,
+        None,
+    ))
 }

@@ -1,19 +1,20 @@
 //! The drafts of the reader's space, and the form that starts one.
 
 use aegis_answers::drafts::{self, DraftSummary};
+use aegis_language::{Text, t};
 use aegis_ledger::AgentId;
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::shown_title;
+use super::{comment_count, shown_title, suggestion_count};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::pages::live::{Live, SELDOM};
 use crate::pages::notes::read_beside;
-use crate::pages::proposing::choices::counted;
+
 use crate::pages::text::shortened;
-use crate::people::{Names, Person};
+use crate::people::Names;
 use crate::request::{BrowserRequest, link};
 use crate::scripts::Script;
 use crate::shell::Shell;
@@ -36,11 +37,10 @@ struct DraftsPage {
 #[template(path = "draft-row.html")]
 struct DraftRow {
     draft: DraftSummary,
-    title: String,
-    owner: Person,
+    title: Text,
+    /// Names the owner, and the numbers of comments and open suggestions unless they are 0.
+    byline: Text,
     changed_at: Moment,
-    /// The numbers of comments and open suggestions, unless they are 0.
-    counts: Vec<String>,
 }
 
 /// The drafts that were changed last and are not submitted, for the first page. It is empty in a space without drafts.
@@ -59,18 +59,16 @@ impl DraftRow {
         let owners: Vec<&AgentId> = drafts.iter().map(|draft| &draft.owner).collect();
         let names = Names::read(api, owners).await?;
         let rows = drafts.into_iter().map(|draft| {
-            let counts = [
-                (draft.comments, "comments"),
-                (draft.open_suggestions, "open suggestions"),
+            let parts = [
+                Some(t!("draft-by", owner = names.of(&draft.owner))),
+                (draft.comments > 0).then(|| comment_count(draft.comments)),
+                (draft.open_suggestions > 0).then(|| suggestion_count(draft.open_suggestions)),
             ];
-            let counts = counts.into_iter().filter(|(count, _)| *count > 0);
             Self {
-                title: shortened(shown_title(&draft.title)),
-                owner: names.of(&draft.owner),
+                title: shown_title(&shortened(&draft.title)).plain(),
+                byline: t!("language-sentence", words = Text::series(parts)),
                 changed_at: draft.changed_at.into(),
-                counts: counts
-                    .map(|(count, units)| counted(count as u64, units))
-                    .collect(),
+
                 draft,
             }
         });
@@ -105,5 +103,11 @@ pub(super) async fn page(
         live: Live::every(SELDOM),
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::Discussing, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Discussing,
+        None,
+    ))
 }

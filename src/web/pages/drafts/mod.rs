@@ -7,6 +7,7 @@ mod kept;
 mod list;
 mod page;
 
+use aegis_language::{Text, ToText, t};
 use askama::Template;
 
 use super::proposing::from_draft::read_draft;
@@ -39,7 +40,13 @@ pub(super) async fn respond(
     let draft = match read_draft(api, &shell, id).await {
         Err(error) if error.status == GONE => {
             let page = DeletedDraftPage { shell };
-            return Ok(HtmlPage::render(GONE, &page, Script::Drafting, None));
+            return Ok(HtmlPage::render(
+                page.shell.language,
+                GONE,
+                &page,
+                Script::Drafting,
+                None,
+            ));
         }
         draft => draft?,
     };
@@ -52,9 +59,17 @@ pub(super) async fn respond(
 }
 
 /// A draft needs no title until it is submitted.
-fn shown_title(title: &str) -> &str {
+fn shown_title(title: &str) -> Text {
     match title.trim() {
-        "" => "Untitled draft",
-        title => title,
+        "" => t!("draft-untitled-draft"),
+        title => title.to_text().within("bdi", &[("translate", "no")]),
     }
+}
+
+fn comment_count(count: usize) -> Text {
+    t!("draft-comment-comments", count)
+}
+
+fn suggestion_count(count: usize) -> Text {
+    t!("draft-open-suggestion-open-suggestions", count)
 }

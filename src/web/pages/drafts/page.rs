@@ -1,13 +1,14 @@
 //! A draft: the form of a proposal, with suggestions, comments and supporters.
 
 use aegis_answers::drafts::{self, Draft, SuggestionStatus};
+use aegis_language::Text;
 use aegis_ledger::AgentId;
 use askama::Template;
 use jiff::civil::Date;
 use jiff::tz::TimeZone;
 use serde_json::json;
 
-use super::shown_title;
+use super::{comment_count, shown_title, suggestion_count};
 use crate::api::{Api, ApiError};
 use crate::page::HtmlPage;
 use crate::pages::markdown::Description;
@@ -40,30 +41,30 @@ struct DraftPage {
 /// A choice for a setting.
 struct SettingChoice {
     value: String,
-    words: String,
+    words: Text,
     is_chosen: bool,
     /// The body of the request that chooses it.
     body: String,
 }
 
 impl DraftPage {
-    fn title(&self) -> &str {
+    fn title(&self) -> Text {
         shown_title(&self.draft.title)
     }
 
     /// The words of the link to the comments, which a narrow screen shows below the form.
-    fn discussion(&self) -> String {
-        let comments = choices::counted(self.draft.comments.len() as u64, "comments");
-        match self.open_suggestions.notes.len() as u64 {
-            0 => comments,
-            open => format!("{}, {comments}", choices::counted(open, "open suggestions")),
-        }
+    fn discussion(&self) -> Text {
+        let open = self.open_suggestions.notes.len();
+        Text::series([
+            (open > 0).then(|| suggestion_count(open)),
+            Some(comment_count(self.draft.comments.len())),
+        ])
     }
 
     fn kinds(&self) -> Vec<SettingChoice> {
         let kinds = KINDS.iter().map(|(kind, words)| SettingChoice {
             value: (*kind).to_owned(),
-            words: (*words).to_owned(),
+            words: words(),
             is_chosen: *kind == self.fields.kind(),
             body: json!({"method": from_draft::method_of(kind)}).to_string(),
         });

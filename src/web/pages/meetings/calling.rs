@@ -4,6 +4,7 @@ use aegis_answers::meetings;
 use aegis_crypto::canonicalize;
 use aegis_explain::meeting::meeting_rules;
 use aegis_explain::sentence;
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::acts::PlanMeeting;
 use aegis_ledger::{AgentId, LedgerTime, MEETING_RULES_FIELD, MeetingRules, ProposalType, Ratio};
 use askama::Template;
@@ -25,17 +26,17 @@ use crate::shell::Shell;
 const OFFICERS: [PickerField; 3] = [
     PickerField {
         name: "chair",
-        legend: "Chair",
+        legend: || t!("meeting-chair"),
         is_multiple: false,
     },
     PickerField {
         name: "secretary",
-        legend: "Secretary",
+        legend: || t!("meeting-secretary"),
         is_multiple: false,
     },
     PickerField {
         name: "deputy",
-        legend: "Deputy chair, if you want one",
+        legend: || t!("meeting-deputy-chair-if"),
         is_multiple: false,
     },
 ];
@@ -46,15 +47,15 @@ const USUAL_RULES: &str = "notice=14&share=25+%25&proxies=2&last-call=30&days=7"
 #[template(path = "meeting-check.html")]
 pub(super) struct CheckPage {
     pub(super) shell: Shell,
-    pub(super) heading: &'static str,
-    pub(super) title: String,
+    pub(super) heading: Text,
+    pub(super) title: Text,
     pub(super) times: Option<(Moment, Moment)>,
-    pub(super) people: Vec<(&'static str, Person)>,
-    pub(super) sentences: Vec<String>,
+    pub(super) people: Vec<(Text, Person)>,
+    pub(super) sentences: Vec<Text>,
     pub(super) button: SigningButton,
     /// The address of the previous step.
     pub(super) back: String,
-    pub(super) refusal: Option<String>,
+    pub(super) refusal: Option<Text>,
 }
 
 #[derive(Template)]
@@ -64,7 +65,7 @@ struct FormPage {
     fields: ProposalFields,
     /// Empty in the form for rules.
     pickers: Vec<Picker>,
-    error: Option<String>,
+    error: Option<Text>,
 }
 
 fn fields_of(shell: &Shell, query: &str) -> ProposalFields {
@@ -85,35 +86,31 @@ fn is_checking(request: &BrowserRequest<'_>) -> bool {
             .all(|name| request.parameter(name).is_none())
 }
 
-fn number(fields: &ProposalFields, name: &str, what: &str) -> Result<u32, String> {
+fn number(fields: &ProposalFields, name: &str, error: Text) -> Result<u32, Text> {
     match fields.get(name) {
         "" => Ok(0),
-        typed => typed
-            .parse()
-            .map_err(|_| format!("Write {what} as a whole number.")),
+        typed => typed.parse().map_err(|_| error),
     }
 }
 
-fn typed_rules(fields: &ProposalFields) -> Result<(MeetingRules, u32), String> {
+fn typed_rules(fields: &ProposalFields) -> Result<(MeetingRules, u32), Text> {
     let quorum_share = match fields.get("share") {
         "" | "0" => Ratio::per_mille(0),
-        typed => typed_ratio(typed).ok_or("Write the share of the members like 25 % or 1/3.")?,
+        typed => typed_ratio(typed).ok_or(t!("meeting-write-share-members"))?,
     };
     let rules = MeetingRules {
-        notice_days: number(fields, "notice", "the days of notice")?,
+        notice_days: number(fields, "notice", t!("meeting-write-days-notice"))?,
         quorum_share,
-        quorum_members: number(fields, "members", "the number of members")?,
-        proxies: number(fields, "proxies", "the number of proxies")?,
+        quorum_members: number(fields, "members", t!("meeting-write-number-members"))?,
+        proxies: number(fields, "proxies", t!("meeting-write-number-proxies"))?,
         weighted: fields.has("weighted"),
         only_noticed: fields.has("only-noticed"),
-        last_call_s: number(fields, "last-call", "the seconds of the last call")?,
+        last_call_s: number(fields, "last-call", t!("meeting-write-seconds-last"))?,
     };
-    rules.check().map_err(
-        |_| "The notice can be at most 365 days, and a last call must take 15 to 600 seconds.",
-    )?;
+    rules.check().map_err(|_| t!("meeting-notice-can-most"))?;
     Ok((
         rules,
-        number(fields, "days", "the days for this vote")?.max(1),
+        number(fields, "days", t!("meeting-write-days-vote"))?.max(1),
     ))
 }
 
@@ -160,9 +157,9 @@ pub(super) async fn rules(
             return Ok(render(&page, &page.shell));
         }
     };
-    let title = "Rules for meetings".to_owned();
+    let title = t!("meeting-rules-meetings");
     let mut document = json!({
-        "title": title, "description": "", "type": ProposalType::ConfigurationChange, "open": true,
+        "title": title.to_string(), "description": "", "type": ProposalType::ConfigurationChange, "open": true,
         "content": {MEETING_RULES_FIELD: rules}, "voting_period_s": u64::from(days) * 86_400,
     });
     if let Some(space) = shell.space() {
@@ -171,17 +168,14 @@ pub(super) async fn rules(
     let document =
         canonicalize(&document.to_string(), 4).expect("the document is JSON and not deep");
     let mut sentences = meeting_rules(&rules);
-    sentences.push(
-        "All members vote on these rules, and they need the majority of a significant decision."
-            .to_owned(),
-    );
+    sentences.push(t!("meeting-all-members-vote"));
     let page = CheckPage {
-        heading: "Check the rules",
+        heading: t!("meeting-check-rules"),
         title,
         times: None,
         people: Vec::new(),
         sentences,
-        button: SigningForm::of_proposal(document, String::new()).button("Open voting"),
+        button: SigningForm::of_proposal(document, String::new()).button(t!("meeting-open-voting")),
         back: format!("/meetings/rules?{}&change", request.query),
         refusal: refusal(request),
         shell,
@@ -189,33 +183,31 @@ pub(super) async fn rules(
     Ok(render(&page, &page.shell))
 }
 
-fn typed_plan(fields: &ProposalFields) -> Result<PlanMeeting, String> {
-    let officer = |name: &str| {
+fn typed_plan(fields: &ProposalFields) -> Result<PlanMeeting, Text> {
+    let officer = |name: &str| fields.get(name).parse::<AgentId>().ok();
+    let line = |name: &str| {
         fields
-            .get(name)
-            .parse::<AgentId>()
-            .map_err(|_| format!("Choose the {name}."))
+            .has(name)
+            .then(|| fields.get(name).replace(char::is_control, " "))
     };
-    let line = |name: &str| match fields.get(name) {
-        "" => Err(format!("Enter the {name}.")),
-        typed => Ok(typed.replace(char::is_control, " ")),
-    };
-    let (title, place) = (line("title")?, line("place")?);
-    let start = fields
-        .time("start")
-        .ok_or("Enter the day and the time when the meeting starts.")?;
-    let hours =
-        Some(number(fields, "hours", "the hours")?).filter(|hours| (1..=24).contains(hours));
-    let length =
-        SignedDuration::from_hours(hours.ok_or("A meeting can take 1 to 24 hours.")?.into());
+    let title = line("title").ok_or(t!("meeting-enter-title"))?;
+    let place = line("place").ok_or(t!("meeting-enter-place"))?;
+    let start = fields.time("start").ok_or(t!("meeting-enter-day-time"))?;
+    let hours = Some(number(
+        fields,
+        "hours",
+        t!("meeting-write-hours-whole-number"),
+    )?)
+    .filter(|hours| (1..=24).contains(hours));
+    let length = SignedDuration::from_hours(hours.ok_or(t!("meeting-meeting-can-take"))?.into());
     let time = |time: Timestamp| LedgerTime(time.as_millisecond().try_into().unwrap_or(0));
     let end = start
         .checked_add(length)
-        .map_err(|error| sentence(&error.to_string()))?;
+        .map_err(|error| Text::untranslated(sentence(&error.to_string())))?;
     let (chair, secretary, deputy) = (
-        officer("chair")?,
-        officer("secretary")?,
-        officer("deputy").ok(),
+        officer("chair").ok_or(t!("meeting-choose-chair"))?,
+        officer("secretary").ok_or(t!("meeting-choose-secretary"))?,
+        officer("deputy"),
     );
     Ok(PlanMeeting {
         title,
@@ -260,15 +252,22 @@ pub(super) async fn plan(
     let names = Names::read(api, plan.officers().collect::<Vec<_>>()).await?;
     let moment = |time| Moment::from(aegis_answers::Time(time));
     let page = CheckPage {
-        heading: "Check the meeting",
-        title: plan.title.clone(),
+        heading: t!("meeting-check-meeting"),
+        title: plan.title.to_text(),
         times: Some((moment(plan.starts_at), moment(plan.ends_at))),
-        people: ["Chair", "Secretary", "Deputy chair"].into_iter().zip(plan.officers().map(|id| names.of(id))).collect(),
+        people: [
+            t!("meeting-chair"),
+            t!("meeting-secretary"),
+            t!("meeting-deputy-chair"),
+        ]
+        .into_iter()
+        .zip(plan.officers().map(|id| names.of(id)))
+        .collect(),
         sentences: vec![
-            format!("Place: {}", plan.place),
-            "None of this can change or be erased afterwards. Nobody is told until you give notice.".to_owned(),
+            t!("meeting-place", place = plan.place),
+            t!("meeting-none-can-change"),
         ],
-        button: SigningForm::of_act(plan, String::new()).button("Plan it"),
+        button: SigningForm::of_act(plan, String::new()).button(t!("meeting-plan")),
         back: format!("/meetings/plan?{}&change", request.query),
         refusal: refusal(request),
         shell,

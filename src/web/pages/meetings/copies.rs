@@ -6,6 +6,7 @@ use aegis_answers::meetings::MeetingAnswer;
 use aegis_answers::proposals::{self, NONE_LABEL, Proposal};
 use aegis_crypto::canonicalize;
 use aegis_explain::OptionLabels;
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::{NONE_OPTION, TieRule};
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Value, json};
@@ -102,26 +103,22 @@ pub(super) async fn page(
         read(api, proposals::READ.of(&id)).await?,
         request.parameter("without"),
     );
-    let mut sentences = vec![original.description.clone()];
+    let mut sentences = vec![original.description.to_text()];
     let (heading, changes) = if original.options().is_empty() {
-        sentences.push("This wording takes the place of the motion.".to_owned());
+        sentences.push(t!("meeting-wording-takes-place-motion"));
         (
-            "Put the amended motion",
+            t!("meeting-put-amended-motion"),
             vec![setting("amendment", json!(original.proposal_id))],
         )
     } else {
         let (changes, names) = narrowed(&original, without.as_deref());
-        sentences.push(format!("Options: {}", names.join(", ")));
-        sentences.extend(
-            without
-                .is_none()
-                .then(|| "The most votes win. After a tie, a lot is drawn.".to_owned()),
-        );
+        sentences.push(t!("meeting-options", names = Text::series(names)));
+        sentences.extend(without.is_none().then(|| t!("meeting-most-votes-win")));
         (
             if without.is_some() {
-                "Put the election again"
+                t!("meeting-put-election-again")
             } else {
-                "Put a run-off"
+                t!("meeting-put-run-off")
             },
             changes,
         )
@@ -137,12 +134,12 @@ pub(super) async fn page(
         .map_err(|error| ApiError::unreadable(target.as_str(), &error))?;
     let page = CheckPage {
         heading,
-        title: original.title.clone(),
+        title: original.title.to_text(),
         times: None,
         people: Vec::new(),
         sentences,
         button: SigningForm::of_proposal(document, address_of(&meeting))
-            .button("Put it to the meeting"),
+            .button(t!("meeting-put-meeting")),
         back: address_of(&meeting),
         refusal: refusal(request),
         shell,

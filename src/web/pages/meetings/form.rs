@@ -3,6 +3,7 @@
 //! The field `signs` has the act's document. Where that has `null` or an empty list, the fields with the same name fill
 //! it in. `scripts/meeting.js` does this in the browser, and `signed_form.rs` for `aegis ui`.
 
+use aegis_language::Text;
 use aegis_ledger::Act;
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -46,10 +47,10 @@ impl SigningForm {
         }
     }
 
-    pub(super) fn button(self, label: impl Into<String>) -> SigningButton {
+    pub(super) fn button(self, label: Text) -> SigningButton {
         SigningButton {
             form: self,
-            label: label.into(),
+            label,
             is_plain: false,
         }
     }
@@ -63,7 +64,7 @@ impl SigningForm {
 )]
 pub(super) struct SigningButton {
     form: SigningForm,
-    label: String,
+    label: Text,
     is_plain: bool,
 }
 
@@ -81,6 +82,7 @@ impl HtmlSafe for SigningButton {}
 
 pub(super) fn render(page: &impl Template, shell: &Shell) -> HtmlPage {
     HtmlPage::render(
+        shell.language,
         200,
         page,
         if shell.signs {

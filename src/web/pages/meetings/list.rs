@@ -2,6 +2,7 @@
 
 use aegis_answers::meetings::{self, MeetingStatus, MeetingSummary};
 use aegis_explain::meeting::meeting_rules;
+use aegis_language::{Text, t};
 use aegis_ledger::{ProposalNo, Role};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -29,11 +30,13 @@ impl HtmlSafe for MeetingRow {}
 
 pub(super) fn mark_of(meeting: &MeetingSummary) -> StateMark {
     match meeting.status.known() {
-        Some(MeetingStatus::Planned) => StateMark::waiting("No notice yet"),
-        Some(MeetingStatus::Called | MeetingStatus::Gathering) => StateMark::waiting("Called"),
-        Some(MeetingStatus::Running) => StateMark::waiting("Going on"),
-        Some(MeetingStatus::Over) => StateMark::good("Over"),
-        Some(MeetingStatus::CalledOff) | None => StateMark::bad("Called off"),
+        Some(MeetingStatus::Planned) => StateMark::waiting(t!("meeting-no-notice-yet")),
+        Some(MeetingStatus::Called | MeetingStatus::Gathering) => {
+            StateMark::waiting(t!("meeting-called"))
+        }
+        Some(MeetingStatus::Running) => StateMark::waiting(t!("meeting-going")),
+        Some(MeetingStatus::Over) => StateMark::good(t!("meeting-over")),
+        Some(MeetingStatus::CalledOff) | None => StateMark::bad(t!("meeting-called-off")),
     }
 }
 
@@ -73,7 +76,7 @@ struct MeetingsPage {
     /// The address of the next page.
     older: Option<String>,
     /// The decision on the rules, and their sentences.
-    rules: Option<(ProposalNo, Vec<String>)>,
+    rules: Option<(ProposalNo, Vec<Text>)>,
     can_propose: bool,
     can_plan: bool,
 }
@@ -111,5 +114,11 @@ pub(super) async fn page(
             .map(|it| (*it.adopted_by, meeting_rules(&it.rules()))),
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Reading,
+        None,
+    ))
 }

@@ -6,14 +6,15 @@ use aegis_answers::meetings::{
 use aegis_answers::proposals;
 use aegis_crypto::Digest;
 use aegis_explain::meeting::meeting_rules;
+use aegis_language::{Text, ToText, t};
 use aegis_ledger::acts::{DraftMinutes, SignMinutes};
 use aegis_ledger::meetings::{NAME_SUBJECT, NOTES_SUBJECT};
 use aegis_ledger::{AgentId, LedgerTime, without_salt};
 use askama::Template;
 
+use super::ReaderRights;
 use super::form::{SigningButton, SigningForm, render};
 use super::note::record_of;
-use super::{ReaderRights, address_of};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
@@ -38,7 +39,7 @@ struct MinutesPage {
     /// `None` unless the reader can write a draft.
     draft: Option<SigningForm>,
     sign: Option<SigningButton>,
-    refusal: Option<String>,
+    refusal: Option<Text>,
 }
 
 struct MinutedVote {
@@ -46,7 +47,7 @@ struct MinutedVote {
     closed_at: Option<LedgerTime>,
     text: String,
     count: Option<CountView>,
-    remarks: Vec<String>,
+    remarks: Vec<Text>,
 }
 
 impl MinutesPage {
@@ -64,34 +65,44 @@ impl MinutesPage {
     }
 
     /// Returns a member's name, and says so if the signed one was another.
-    fn name(&self, id: &AgentId) -> String {
+    fn name(&self, id: &AgentId) -> Text {
         let is_signed = self
             .minutes
             .texts
             .iter()
             .any(|text| text.member == *id && text.subject == NAME_SUBJECT);
         match is_signed || self.meeting.minutes.is_none() {
-            true => self.names.of(id).label(),
-            false => format!(
-                "{} (the name has changed or was erased since)",
-                self.names.of(id).label()
+            true => self.names.of(id).label().to_text(),
+            false => t!(
+                "meeting-name-changed-erased",
+                name = self.names.of(id).label()
             ),
         }
     }
 
-    fn change(&self, change: &ElectorChange) -> String {
+    /// Lists the titles of the proposals that the notice has named.
+    fn noticed(&self) -> Text {
+        let items = self
+            .meeting
+            .items
+            .iter()
+            .filter(|it| it.is_noticed && it.amends.or(it.narrows).is_none());
+        Text::joined(items.map(|it| t!("language-quoted", name = it.title)), "; ")
+    }
+
+    fn change(&self, change: &ElectorChange) -> Text {
         let (name, vote) = (
             self.names.of(&change.agent_id).label(),
             change.proposal_id.to_string(),
         );
         match (change.before, change.after) {
             (Some(before), Some(after)) => {
-                format!("From {vote} on, the weight of {name} was {after} instead of {before}.")
+                t!("meeting-from-weight-instead", vote, name, after, before)
             }
             (_, Some(weight)) => {
-                format!("From {vote} on, {name} could vote, with the weight {weight}.")
+                t!("meeting-from-could-vote-weight", vote, name, weight)
             }
-            (_, None) => format!("From {vote} on, {name} could not vote."),
+            (_, None) => t!("meeting-from-could-not-vote", vote, name),
         }
     }
 }
@@ -99,7 +110,7 @@ impl MinutesPage {
 async fn minuted(
     api: &dyn Api,
     meeting: &MeetingAnswer,
-    minutes: &MinutesAnswer,
+    (minutes, names): (&MinutesAnswer, &Names),
     id: &str,
 ) -> Result<MinutedVote, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
@@ -111,14 +122,16 @@ async fn minuted(
     };
     let mut remarks = record_of(api, meeting, &proposal).await?;
     let reason = minutes.texts.iter().find(|text| text.subject == id);
+    remarks.extend(reason.map(|reason| {
+        t!(
+            "meeting-cancelled",
+            officer = names.of(&reason.member).label(),
+            reason = without_salt(&reason.text)
+        )
+    }));
     remarks.extend(
-        reason.map(|reason| format!("The chair cancelled it: {}", without_salt(&reason.text))),
-    );
-    remarks.extend(
-        proposal
-            .state
-            .certified
-            .then(|| format!("The committee has certified the outcome of {id}.")),
+        (proposal.state.certified && !proposal.state.hidden)
+            .then(|| t!("meeting-committee-certified-outcome", id)),
     );
     Ok(MinutedVote {
         closed_at: proposal.state.closed_at.map(|time| time.0),
@@ -127,6 +140,11 @@ async fn minuted(
         count,
         remarks,
     })
+}
+
+/// Returns the address at which a page's reader gets the minutes as one file.
+fn file_of(meeting: &MeetingAnswer) -> String {
+    format!("/read{}", meetings::BUNDLE.of(meeting.meeting_id).as_str())
 }
 
 fn random_salt() -> Result<Digest, ApiError> {
@@ -164,7 +182,15 @@ pub(super) async fn page(
         .state;
     let mut votes = Vec::new();
     for item in &meeting.items {
-        votes.push(minuted(api, &meeting, &minutes, &item.proposal_id.to_string()).await?);
+        votes.push(
+            minuted(
+                api,
+                &meeting,
+                (&minutes, &names),
+                &item.proposal_id.to_string(),
+            )
+            .await?,
+        );
     }
     votes.sort_by_key(|vote| (vote.closed_at.is_none(), vote.closed_at));
     let here = || format!("/meetings/{}/minutes", meeting.meeting_id);
@@ -195,7 +221,7 @@ pub(super) async fn page(
                 },
                 here(),
             )
-            .button("Sign the minutes")
+            .button(t!("meeting-sign-minutes"))
         }),
         refusal: refusal(request),
         votes,

@@ -3,7 +3,8 @@
 use aegis_answers::meetings::{self, ItemAnswer, LotAnswer, MeetingAnswer, MeetingStatus};
 use aegis_answers::proposals::Proposal;
 use aegis_explain::OptionLabels;
-use aegis_explain::meeting::{NOT_NOTICED, attendance};
+use aegis_explain::meeting::attendance;
+use aegis_language::{Text, t};
 use aegis_ledger::{NONE_OPTION, ProposalNo, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
@@ -21,7 +22,7 @@ pub(in crate::pages) struct MeetingNote {
     /// Whether the reader has not signed in, and does so with a ballot.
     pub(in crate::pages) is_absent: bool,
     id: ProposalNo,
-    remarks: Vec<String>,
+    remarks: Vec<Text>,
     can_amend: bool,
     /// The ids and names of the candidates whom the reader can take off the ballot.
     candidates: Vec<(String, String)>,
@@ -30,42 +31,35 @@ pub(in crate::pages) struct MeetingNote {
 impl HtmlSafe for MeetingNote {}
 
 /// Returns sentences about the place of a proposal in its meeting.
-pub(super) fn remarks_of(meeting: &MeetingAnswer, item: &ItemAnswer) -> Vec<String> {
+pub(super) fn remarks_of(meeting: &MeetingAnswer, item: &ItemAnswer) -> Vec<Text> {
     let derives = match (item.amends, item.amendment, item.narrows) {
-        (Some(motion), Some(amendment), _) => {
-            Some(format!("This is {motion} as {amendment} has amended it."))
-        }
-        (Some(motion), None, _) => Some(format!(
-            "This is an amendment of {motion}. It decides only the wording."
-        )),
-        (None, _, Some(election)) => Some(format!(
-            "This follows {election}, with the candidates who are left."
-        )),
+        (Some(motion), Some(amendment), _) => Some(t!("meeting-amended", motion, amendment)),
+        (Some(motion), None, _) => Some(t!("meeting-amendment-decides-only-wording", motion)),
+        (None, _, Some(election)) => Some(t!("meeting-follows-candidates-who-left", election)),
         (None, _, None) => None,
     };
-    let replaced = item
-        .replaced_by
-        .map(|copy| format!("{copy} has replaced it."));
-    let unnoticed = (meeting.notice.is_some() && !item.is_noticed).then(|| NOT_NOTICED.to_owned());
+    let replaced = item.replaced_by.map(|copy| t!("meeting-replaced", copy));
+    let unnoticed =
+        (meeting.notice.is_some() && !item.is_noticed).then(|| t!("meeting-not-notice-meeting"));
     [derives, replaced, unnoticed]
         .into_iter()
         .flatten()
         .collect()
 }
 
-pub(super) fn lot_text(lot: &LotAnswer, vote: &Proposal, names: &Names) -> String {
+pub(super) fn lot_text(lot: &LotAnswer, vote: &Proposal, names: &Names) -> Text {
     let (winners, chair) = (
-        OptionLabels::of(vote).names(&lot.winners).join(", "),
+        Text::series(OptionLabels::of(vote).names(&lot.winners)),
         names.of(&lot.chair).label(),
     );
     match &lot.witness {
-        Some(witness) => format!(
-            "{winners}: by lot, recorded by {chair} and {}.",
-            names.of(witness).label()
+        Some(witness) => t!(
+            "meeting-lot-recorded",
+            witness = names.of(witness).label(),
+            winners,
+            chair
         ),
-        None => format!(
-            "{chair} has recorded a lot for {winners}. It counts once another member has confirmed it."
-        ),
+        None => t!("meeting-recorded-lot-counts", chair, winners),
     }
 }
 
@@ -74,7 +68,7 @@ pub(super) async fn record_of(
     api: &dyn Api,
     meeting: &MeetingAnswer,
     proposal: &Proposal,
-) -> Result<Vec<String>, ApiError> {
+) -> Result<Vec<Text>, ApiError> {
     let Some(item) = meeting
         .items
         .iter()
@@ -155,8 +149,11 @@ impl MeetingNote {
 
 pub(super) fn mark_of(item: &ItemAnswer) -> StateMark {
     match item.replaced_by {
-        Some(_) => StateMark::bad("Replaced"),
-        None if is_approved(&item.status) => StateMark::good("Decided"),
+        Some(_) => StateMark::bad(t!("meeting-mark-replaced")),
+        None if item.lot.as_ref().is_some_and(|lot| lot.witness.is_some()) => {
+            StateMark::good(t!("meeting-decided-lot"))
+        }
+        None if is_approved(&item.status) => StateMark::good(t!("meeting-decided")),
         None => StateMark::of(&item.status),
     }
 }

@@ -3,9 +3,10 @@
 use aegis_answers::meetings::{
     AttendeeAnswer, CurrentVote, ItemAnswer, MeetingAnswer, MeetingStatus,
 };
-use aegis_answers::proposals::Proposal;
+use aegis_answers::proposals::{self, Proposal};
 use aegis_explain::meeting::meeting_rules;
 use aegis_explain::{ElectionOutcome, OptionLabels};
+use aegis_language::{Text, t};
 use aegis_ledger::acts::{
     AcceptProxy, Attend, CallLast, CancelVote, EndMeeting, GiveNotice, OpenVote, RecordLot,
 };
@@ -16,7 +17,7 @@ use super::form::{SigningButton, SigningForm, render};
 use super::note::{lot_text, mark_of, remarks_of};
 use super::room::{LiveCount, last_vote, running_vote};
 use super::{ReaderRights, address_of, own_attendance};
-use crate::api::{Api, ApiError};
+use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::pages::live::Live;
@@ -25,6 +26,9 @@ use crate::pages::signed_form::refusal;
 use crate::people::Names;
 use crate::request::BrowserRequest;
 use crate::shell::Shell;
+
+/// The number of votes whose run-offs and lots the page offers.
+const UNDECIDED_MAX: usize = 10;
 
 /// The ids and names of options.
 type Candidates = Vec<(String, String)>;
@@ -39,11 +43,13 @@ struct MeetingPage {
     names: Names,
     /// The vote that was opened last.
     vote: Option<Proposal>,
-    /// Its result, once it has one.
+    /// The last votes that have decided nothing. A run-off or a lot can follow them.
+    undecided: Vec<Proposal>,
+    /// The result of the last vote, once it has one.
     result: Vec<ProposalRow>,
     count: LiveCount,
     live: Live,
-    refusal: Option<String>,
+    refusal: Option<Text>,
 }
 
 fn is_unopened(item: &ItemAnswer) -> bool {
@@ -119,9 +125,9 @@ impl MeetingPage {
             proposal: *vote.proposal_id,
             round: vote.round,
         };
-        self.form(call).button(format!(
-            "Last call: end in {} seconds",
-            self.meeting.rules.last_call_s
+        self.form(call).button(t!(
+            "meeting-last-call-end",
+            seconds = self.meeting.rules.last_call_s
         ))
     }
 
@@ -156,7 +162,35 @@ impl MeetingPage {
             proposal: *item.proposal_id,
         };
         (has_motion && self.amendment_before(item).is_none())
-            .then(|| self.form(open).button("Open the vote"))
+            .then(|| self.form(open).button(t!("meeting-open-vote")))
+    }
+
+    fn is_last(&self, vote: &Proposal) -> bool {
+        self.vote
+            .as_ref()
+            .is_some_and(|last| last.proposal_id == vote.proposal_id)
+    }
+
+    /// Whether a run-off or a lot still has to follow a vote.
+    fn has_business(&self, vote: &Proposal) -> bool {
+        self.needs_run_off(vote) || self.lot(vote).is_some() || self.recorded_lot(vote).is_some()
+    }
+
+    /// Returns the sentences below an item of the agenda.
+    fn remarks(&self, item: &ItemAnswer) -> Vec<Text> {
+        let vote = self
+            .undecided
+            .iter()
+            .find(|vote| vote.proposal_id == item.proposal_id);
+        let lot = item
+            .lot
+            .as_ref()
+            .zip(vote)
+            .map(|(lot, vote)| lot_text(lot, vote, &self.names));
+        remarks_of(&self.meeting, item)
+            .into_iter()
+            .chain(lot)
+            .collect()
     }
 
     fn needs_run_off(&self, vote: &Proposal) -> bool {
@@ -165,13 +199,13 @@ impl MeetingPage {
             .items
             .iter()
             .any(|it| it.narrows == Some(vote.proposal_id) && it.status != Status::Cancelled);
-        !vote.state.run_off.is_empty() && !has_one
+        self.has_floor() && !vote.state.run_off.is_empty() && !has_one
     }
 
-    /// Returns the form for the lot after the last vote, with the number of its winners and the tied options.
-    fn lot(&self) -> Option<(SigningForm, usize, Candidates)> {
-        let vote = self.vote.as_ref().filter(|_| self.has_floor())?;
-        let outcome = ElectionOutcome::of(vote).filter(ElectionOutcome::is_undecided)?;
+    /// Returns the form for the lot after a vote, with the number of its winners and the tied options.
+    fn lot(&self, vote: &Proposal) -> Option<(SigningForm, usize, Candidates)> {
+        let outcome =
+            ElectionOutcome::of(vote).filter(|it| it.is_undecided() && self.has_floor())?;
         self.meeting
             .items
             .iter()
@@ -190,16 +224,16 @@ impl MeetingPage {
         Some((self.form(lot), outcome.tied_seats(), tied.collect()))
     }
 
-    /// Returns the words for the lot after the last vote, and the button with which the reader can confirm it.
-    fn recorded_lot(&self) -> Option<(String, Option<SigningButton>)> {
-        let vote = self.vote.as_ref()?;
+    /// Returns the words for a lot that is new or not confirmed, and the button with which the reader can confirm it.
+    fn recorded_lot(&self, vote: &Proposal) -> Option<(Text, Option<SigningButton>)> {
         let lot = self
             .meeting
             .items
             .iter()
             .find(|it| it.proposal_id == vote.proposal_id)?
             .lot
-            .as_ref()?;
+            .as_ref()
+            .filter(|lot| lot.witness.is_none() || self.is_last(vote))?;
         let may_confirm = lot.witness.is_none()
             && self.is(MeetingStatus::Running)
             && self.is_present()
@@ -211,7 +245,7 @@ impl MeetingPage {
         };
         Some((
             lot_text(lot, vote, &self.names),
-            may_confirm.then(|| self.form(same).button("I saw this lot drawn")),
+            may_confirm.then(|| self.form(same).button(t!("meeting-i-saw-lot-drawn"))),
         ))
     }
 }
@@ -242,12 +276,22 @@ pub(super) async fn page(
     let decided = vote
         .clone()
         .filter(|_| running_vote(&meeting).is_none() && meeting.status == MeetingStatus::Running);
+    let mut undecided = Vec::new();
+    let items = meeting
+        .items
+        .iter()
+        .rev()
+        .filter(|it| it.status == Status::NoConsensus);
+    for item in items.take(UNDECIDED_MAX) {
+        undecided.push(read(api, proposals::READ.of(item.proposal_id)).await?);
+    }
     let count = LiveCount::of(&meeting);
     let page = MeetingPage {
         rights: ReaderRights::of(&shell, &meeting),
         result: ProposalRow::read_all(api, Vec::from_iter(decided)).await?,
         live: count.live(&meeting).1,
         refusal: refusal(request),
+        undecided,
         count,
         names,
         own,

@@ -1,6 +1,7 @@
 //! The page on which a member gives a proxy for a meeting, or withdraws it.
 
 use aegis_answers::meetings::MeetingAnswer;
+use aegis_language::{Text, t};
 use aegis_ledger::acts::GiveProxy;
 use askama::Template;
 
@@ -16,7 +17,7 @@ use crate::shell::Shell;
 
 const HOLDER: PickerField = PickerField {
     name: "holder",
-    legend: "Who votes for you?",
+    legend: || t!("meeting-who-votes-you"),
     is_multiple: false,
 };
 
@@ -27,7 +28,7 @@ struct ProxyPage {
     meeting: MeetingAnswer,
     holder: Option<Person>,
     picker: Picker,
-    refusal: Option<String>,
+    refusal: Option<Text>,
 }
 
 impl ProxyPage {

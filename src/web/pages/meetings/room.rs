@@ -5,12 +5,14 @@ use std::time::Duration;
 use aegis_answers::meetings::{self, CurrentVote, MeetingAnswer, MeetingStatus};
 use aegis_answers::proposals::{self, Proposal};
 use aegis_crypto::Digest;
+use aegis_language::{Language, Text, t};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
 use crate::api::{Api, ApiError, read};
-use crate::moment::TimeLeft;
+use crate::moment::time_left_in_meeting;
 use crate::page::HtmlPage;
+use crate::pages::count::{CountView, VoteCount};
 use crate::pages::live::{Live, PageStage, PartsFeed};
 use crate::pages::outcome::ProposalRow;
 use crate::people::{Names, Person};
@@ -28,8 +30,8 @@ const MISSING_SHOWN: usize = 40;
     source = r#"<div class="stack close" id="count" data-part><p><b>{{ words }}</b></p>{% if let Some(left) = left %}<p>{{ left }}</p>{% endif %}</div>"#
 )]
 pub(super) struct LiveCount {
-    words: String,
-    left: Option<TimeLeft>,
+    words: Text,
+    left: Option<Text>,
 }
 
 impl HtmlSafe for LiveCount {}
@@ -42,23 +44,21 @@ pub(super) fn running_vote(meeting: &MeetingAnswer) -> Option<&CurrentVote> {
 impl LiveCount {
     pub(super) fn of(meeting: &MeetingAnswer) -> Self {
         let Some(vote) = running_vote(meeting) else {
-            let words = match meeting.present {
-                1 => "1 member is present.".to_owned(),
-                present => format!("{present} members are present."),
-            };
+            let words = t!(
+                "meeting-member-is-members-are-present-present",
+                present = meeting.present
+            );
             return Self { words, left: None };
         };
         Self {
-            words: format!(
-                "{} of {} present have voted.",
-                vote.voted,
-                vote.voted + u64::from(vote.awaited)
+            words: t!(
+                "meeting-present-voted",
+                voted = vote.voted,
+                present = vote.voted + u64::from(vote.awaited)
             ),
             left: Some(match vote.is_open {
-                true => TimeLeft::in_meeting(vote.last_call_ends),
-                false => {
-                    TimeLeft::Words("Voting has ended. The ballots are being counted.".to_owned())
-                }
+                true => time_left_in_meeting(vote.last_call_ends),
+                false => t!("meeting-voting-ended-ballots"),
             }),
         }
     }
@@ -106,8 +106,8 @@ impl LiveCount {
             }),
             stage: Some(PageStage {
                 name: stage,
-                news: "The meeting has gone on.",
-                link: "See what is new",
+                news: t!("meeting-meeting-gone"),
+                link: t!("meeting-see-what-new"),
             }),
         };
         (version, live)
@@ -125,11 +125,15 @@ struct SharedParts {
 pub(in crate::pages) async fn progress(
     api: &dyn Api,
     id: Digest,
+    language: Language,
 ) -> Result<(String, HtmlPage), ApiError> {
     let meeting = read(api, meetings::READ.of(id).stale()).await?;
     let count = LiveCount::of(&meeting);
     let (version, live) = count.live(&meeting);
-    Ok((version, HtmlPage::part(&SharedParts { live, count })))
+    Ok((
+        version,
+        HtmlPage::part(language, &SharedParts { live, count }),
+    ))
 }
 
 /// Reads the vote that a meeting has opened last.
@@ -153,6 +157,9 @@ struct ProjectorPage {
     /// The title of the vote that has no result yet.
     item: Option<String>,
     result: Vec<ProposalRow>,
+    /// The count of that result, if it is one of an election.
+    figures: Option<CountView>,
+    lot: Option<Text>,
     count: LiveCount,
     missing: Vec<Person>,
     /// The number of further missing voters.
@@ -182,8 +189,29 @@ pub(super) async fn projector(
         .take(MISSING_SHOWN)
         .map(|attendee| attendee.agent_id)
         .collect();
-    let names = Names::read(api, &missing).await?;
+    let decided = vote
+        .as_ref()
+        .filter(|it| !is_running && !it.options().is_empty());
+    let item = meeting
+        .items
+        .iter()
+        .find(|item| Some(item.proposal_id) == decided.map(|it| it.proposal_id));
+    let lot = item.and_then(|item| item.lot.as_ref());
+    let recorders = lot
+        .iter()
+        .flat_map(|lot| lot.witness.iter().chain([&lot.chair]));
+    let names = Names::read(api, Vec::from_iter(missing.iter().chain(recorders))).await?;
+    let mut figures = None;
+    if let Some(vote) = decided
+        && let Some(count) = VoteCount::read(api, vote).await?
+    {
+        figures = Some(CountView::read(api, vote, &count).await?);
+    }
     let page = ProjectorPage {
+        figures,
+        lot: lot
+            .zip(decided)
+            .map(|(lot, vote)| super::note::lot_text(lot, vote, &names)),
         item: vote
             .as_ref()
             .filter(|_| is_running)
@@ -203,5 +231,11 @@ pub(super) async fn projector(
         meeting,
         shell,
     };
-    Ok(HtmlPage::render(200, &page, Script::Reading, None))
+    Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        Script::Reading,
+        None,
+    ))
 }

@@ -3,7 +3,9 @@
 
 use aegis_answers::governance::{self, Delegation};
 use aegis_answers::{Extensible, votes};
-use aegis_ledger::{DelegationScope, ProposalNo, ProposalType, Role};
+use aegis_explain::category_name;
+use aegis_language::{Text, ToText, t};
+use aegis_ledger::{Category, DelegationScope, ProposalNo, ProposalType, Role};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
@@ -16,27 +18,31 @@ use crate::picker::{Picker, PickerField};
 use crate::request::BrowserRequest;
 use crate::scripts::Script;
 use crate::shell::Shell;
+use crate::words::written_as_text;
 
 pub(super) const OPEN_VOTES_SHOWN: usize = 30;
 const DELEGATORS_SHOWN: usize = 30;
 const DELEGATE: PickerField = PickerField {
     name: "to",
-    legend: "Who votes for you?",
+    legend: || t!("meeting-who-votes-you"),
     is_multiple: false,
 };
+
 /// The scopes that the form offers, as the API names them and for people.
-const SCOPES: [(&str, &str); 4] = [
-    ("all", "Everything"),
-    ("category:critical", "Critical proposals"),
-    ("category:standard", "Standard proposals"),
-    ("type:decision", "Decisions"),
-];
+fn scopes() -> [(&'static str, Text); 4] {
+    [
+        ("all", t!("delegate-everything")),
+        ("category:critical", t!("delegate-critical-proposals")),
+        ("category:standard", t!("delegate-standard-proposals")),
+        ("type:decision", t!("delegate-scope-decisions")),
+    ]
+}
 
 /// A delegation that somebody has given.
 pub(super) struct GivenDelegation {
     pub(super) scope: String,
     /// The proposals to which it applies, in words.
-    pub(super) subject: String,
+    pub(super) subject: Text,
     pub(super) to: Person,
     pub(super) until: Option<Moment>,
 }
@@ -69,27 +75,44 @@ impl GivenDelegation {
     }
 }
 
-fn subject(scope: &Extensible<DelegationScope>) -> String {
-    match scope.to_string().split_once(':') {
-        None => "everything".to_owned(),
-        Some((_, name)) => format!("{} proposals", name.replace('_', " ")),
+fn subject(scope: &Extensible<DelegationScope>) -> Text {
+    let scope = scope.to_string();
+    let Some((_, name)) = scope.split_once(':') else {
+        return t!("delegate-subject-everything");
+    };
+    match Category::ALL
+        .into_iter()
+        .find(|category| category.as_str() == name)
+    {
+        Some(category) => t!("delegate-proposals", category = category_name(category)),
+        None if name == ProposalType::Decision.as_str() => t!("delegate-decision-proposals"),
+        None => t!(
+            "delegate-proposals-of-type",
+            kind = Text::untranslated(name.replace('_', " "))
+        ),
     }
 }
 
 /// The members who have delegated to somebody, each with the proposals to which that applies.
-#[derive(Template)]
-#[template(
-    ext = "html",
-    source = r#"{% for (from, subject) in shown %}{% if !loop.first %}, {% endif %}{{ from.link() }} on {{ subject }}{% endfor %}
-{%- if has_more %}, and maybe others{% endif %}"#
-)]
 pub(super) struct Delegators {
-    shown: Vec<(Person, String)>,
+    shown: Vec<(Person, Text)>,
     has_more: bool,
 }
 
-/// A template escapes its own values.
-impl HtmlSafe for Delegators {}
+impl ToText for Delegators {
+    fn to_text(&self) -> Text {
+        let shown = self
+            .shown
+            .iter()
+            .map(|(from, subject)| t!("delegate-person-on-subject", person = from.link(), subject));
+        match (Text::series(shown), self.has_more) {
+            (names, true) => t!("delegate-maybe-others", names),
+            (names, false) => names,
+        }
+    }
+}
+
+written_as_text!(Delegators);
 
 impl Delegators {
     pub(super) async fn read(api: &dyn Api, delegate: &str) -> Result<Self, ApiError> {
@@ -102,7 +125,7 @@ impl Delegators {
             .iter()
             .map(|it| (names.of(&it.from), subject(&it.scope)));
         let mut shown: Vec<_> = shown.collect();
-        shown.sort();
+        shown.sort_by(|a, b| a.0.cmp(&b.0));
         Ok(Self { shown, has_more })
     }
 
@@ -194,7 +217,7 @@ struct DelegateQuestion {
     shell: Shell,
     to: Person,
     scope: String,
-    subject: String,
+    subject: Text,
     is_reader: bool,
     open: UnansweredVotes,
 }
@@ -230,7 +253,13 @@ pub(super) async fn page(
             scope: scope.to_string(),
             is_nobody_chosen: is_sent,
         };
-        return Ok(HtmlPage::render(200, &page, Script::Picking, None));
+        return Ok(HtmlPage::render(
+            page.shell.language,
+            200,
+            &page,
+            Script::Picking,
+            None,
+        ));
     };
     let page = DelegateQuestion {
         to: to.into(),
@@ -241,6 +270,7 @@ pub(super) async fn page(
         shell,
     };
     Ok(HtmlPage::render(
+        page.shell.language,
         200,
         &page,
         acting_script(&page.shell),

@@ -1,6 +1,7 @@
 //! Who invited a member, and who asked for new keys for it.
 
 use aegis_answers::invitations::{self, InvitationEntry, InvitationState};
+use aegis_language::{Text, t};
 
 use crate::api::{Api, ApiError, read_if_visible};
 use crate::moment::Moment;
@@ -21,7 +22,7 @@ pub(super) enum Inviter {
 pub(super) struct RequestedKey {
     pub(super) asker: Person,
     pub(super) at: Moment,
-    pub(super) outcome: &'static str,
+    pub(super) outcome: Text,
 }
 
 impl InvitationHistory {
@@ -37,11 +38,13 @@ impl InvitationHistory {
                 asker: asker(entry)?,
                 at: entry.created_at.into(),
                 outcome: match entry.state.known() {
-                    Some(InvitationState::Open) => "It does not work yet.",
-                    Some(InvitationState::Used) => "It was added.",
-                    Some(InvitationState::Refused) => "The member refused it.",
-                    Some(InvitationState::Expired | InvitationState::Revoked) => "It was not used.",
-                    None => "",
+                    Some(InvitationState::Open) => t!("member-does-not-work-yet"),
+                    Some(InvitationState::Used) => t!("member-added"),
+                    Some(InvitationState::Refused) => t!("member-member-refused"),
+                    Some(InvitationState::Expired | InvitationState::Revoked) => {
+                        t!("approval-not-used")
+                    }
+                    None => Text::default(),
                 },
             })
         });

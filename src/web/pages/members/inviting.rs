@@ -1,6 +1,7 @@
 //! Inviting people, and helping a member who has lost their device. The scripts of these pages ask the registrar, so a
 //! node never sees a link or a list.
 
+use aegis_language::{Text, t};
 use aegis_ledger::Role;
 use askama::Template;
 
@@ -18,7 +19,7 @@ use crate::shell::Shell;
 struct InvitePage<'a> {
     shell: Shell,
     registrar: &'a str,
-    about_weights: Option<String>,
+    about_weights: Option<Text>,
 }
 
 pub(super) async fn page(
@@ -35,6 +36,7 @@ pub(super) async fn page(
         registrar: &address,
     };
     Ok(HtmlPage::render(
+        page.shell.language,
         200,
         &page,
         Script::Inviting,
@@ -67,9 +69,27 @@ pub(super) async fn new_key(
         member,
     };
     Ok(HtmlPage::render(
+        page.shell.language,
         200,
         &page,
         Script::Inviting,
         origin.as_deref(),
     ))
+}
+
+/// Stands for the name of whoever has asked for a link, until a script fills it in.
+fn asker() -> Text {
+    t!("inviting-operator").within("bdi", &[("translate", "no"), ("data-fill", "asker")])
+}
+
+/// Returns the message for an invited person. A script fills in the words in braces.
+fn invitation(group: &str) -> Text {
+    let [name, until, link] = ["{name}", "{until}", "{link}"];
+    t!("invite-message", name, group, until, link)
+}
+
+/// Like [`invitation`], for a member who gets a new key.
+fn replacement(group: &str) -> Text {
+    let [name, link] = ["{name}", "{link}"];
+    t!("keys-replacement-message", name, group, link)
 }

@@ -5,6 +5,7 @@ use aegis_answers::people::{self, Group, NamedAgent};
 use aegis_answers::votes::{self, OpenVote};
 use aegis_answers::{agents, results};
 use aegis_explain::results::{percent, quorum_after_removal};
+use aegis_language::Text;
 use aegis_ledger::{Name, PowerSource, ProposalNo, Role, Standing};
 use askama::Template;
 
@@ -13,7 +14,7 @@ use super::history::{InvitationHistory, Inviter};
 use super::{acting_script, role_words, standing};
 use crate::api::{Api, ApiError, read, read_if_known};
 use crate::moment::Moment;
-use crate::numbers::Figures;
+
 use crate::page::HtmlPage;
 use crate::people::{Person, groups};
 use crate::policies::SpacePolicies;
@@ -75,10 +76,6 @@ impl ShownMember {
         Ok(owners.is_some_and(|owners| !owners.people.iter().any(is_other)))
     }
 
-    const fn pronoun(&self) -> &'static str {
-        if self.is_reader { "you" } else { "they" }
-    }
-
     pub(super) fn address(&self) -> String {
         format!("/members/{}", self.person.id)
     }
@@ -91,7 +88,7 @@ impl ShownMember {
     }
 
     /// Each role with its words, and whether the member has it.
-    fn roles(&self) -> [(Role, (&'static str, &'static str), bool); 4] {
+    fn roles(&self) -> [(Role, (Text, Text), bool); 4] {
         Role::ALL.map(|role| (role, role_words(role), self.agent.role == role))
     }
 }
@@ -103,8 +100,8 @@ struct MemberPage {
     member: ShownMember,
     joined: Moment,
     history: InvitationHistory,
-    reputation: Option<Figures>,
-    about_weights: Option<String>,
+    reputation: Option<Text>,
+    about_weights: Option<Text>,
     delegations: Vec<GivenDelegation>,
     delegators: Delegators,
     /// The groups of the space to which a manager can add the member.
@@ -161,6 +158,7 @@ pub(super) async fn page(api: &dyn Api, mut shell: Shell, id: &str) -> Result<Ht
         shell,
     };
     Ok(HtmlPage::render(
+        page.shell.language,
         200,
         &page,
         acting_script(&page.shell),
@@ -174,12 +172,12 @@ async fn reputation(
     api: &dyn Api,
     member: &NamedAgent,
     policies: &SpacePolicies,
-) -> Result<Option<Figures>, ApiError> {
+) -> Result<Option<Text>, ApiError> {
     if policies.weighted_by(PowerSource::Reputation).is_empty() {
         return Ok(None);
     }
     let agent = read(api, agents::READ.of(&member.agent_id)).await?;
-    Ok(Some(Figures::of(percent(agent.reputation.0))))
+    Ok(Some(percent(agent.reputation.0).figures()))
 }
 
 #[derive(Template)]
@@ -188,7 +186,7 @@ struct RoleQuestion {
     shell: Shell,
     member: ShownMember,
     role: Role,
-    allowed: &'static str,
+    allowed: Text,
     is_last_owner: bool,
     awaiting: Vec<AwaitingVote>,
 }
@@ -217,6 +215,7 @@ pub(super) async fn ask_about_role(
         role,
     };
     Ok(HtmlPage::render(
+        page.shell.language,
         200,
         &page,
         acting_script(&page.shell),
@@ -238,7 +237,7 @@ struct AwaitingVote {
     id: ProposalNo,
     title: String,
     /// Says whether the quorum can be reached without the member.
-    quorum: String,
+    quorum: Text,
     has_delegate: bool,
 }
 
@@ -281,6 +280,7 @@ pub(super) async fn ask_about_removal(
         member,
     };
     Ok(HtmlPage::render(
+        page.shell.language,
         200,
         &page,
         acting_script(&page.shell),

@@ -5,8 +5,8 @@ use std::io::{Cursor, Write as _};
 use aegis_answers::proposals::Proposal;
 use aegis_answers::{results, votes};
 use aegis_crypto::Digest;
-use askama::Template;
-use askama::filters::HtmlSafe;
+use aegis_language::{Text, ToText, t};
+
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
@@ -14,26 +14,33 @@ use crate::api::{Api, ApiError, read_if_visible, statement_in};
 use crate::page::HtmlPage;
 use crate::pages::voters::LISTED_MAX;
 use crate::people::{Names, Person};
+use crate::words::written_as_text;
 
 /// The file with the bundles is made in memory, where a ballot takes about 1.5 KB.
 const ELECTORS_OF_VOTE_MAX: u64 = 1_000;
 const ELECTORS_OF_FILE_MAX: u64 = 20_000;
 
 /// Those who have cast a ballot, and those for whom a delegate has voted.
-#[derive(Template)]
-#[template(
-    ext = "html",
-    source = r#"{% if !voted.is_empty() %}<p>Voted: {% for person in voted %}{% if !loop.first %}, {% endif %}{{ person }}{% endfor %}{% if has_more %}, and others{% endif %}.
-{%- if !delegated.is_empty() %} Through a delegate: {% for person in delegated %}{% if !loop.first %}, {% endif %}{{ person }}{% endfor %}.{% endif %}</p>{% endif %}"#
-)]
 pub(super) struct Participants {
     voted: Vec<Person>,
     delegated: Vec<Person>,
     has_more: bool,
 }
 
-/// A template escapes its own values.
-impl HtmlSafe for Participants {}
+impl ToText for Participants {
+    fn to_text(&self) -> Text {
+        let [voted, delegated] = [&self.voted, &self.delegated].map(Text::series);
+        let voted = match self.has_more {
+            _ if voted.is_empty() => return Text::default(),
+            true => t!("minutes-voted-others", voted),
+            false => t!("minutes-voted", voted),
+        };
+        let delegated = (!delegated.is_empty()).then(|| t!("minutes-through-delegate", delegated));
+        Text::paragraph([Some(voted), delegated]).within("p", &[])
+    }
+}
+
+written_as_text!(Participants);
 
 impl Participants {
     pub(super) async fn read(api: &dyn Api, proposal: &Proposal) -> Result<Self, ApiError> {

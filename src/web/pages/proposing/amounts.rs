@@ -3,6 +3,7 @@
 use aegis_answers::proposals::Proposal;
 use aegis_answers::tiers;
 use aegis_explain::sums::split_sum;
+use aegis_language::{Text, t};
 use aegis_ledger::{RequiredTier, TIER_AMOUNT_MAX, TierSet};
 use serde_json::{Map, Value};
 
@@ -19,7 +20,7 @@ pub(super) struct AmountFields(Vec<(TierSet, u64)>);
 pub(super) struct AmountField {
     /// The path in the document, like `content.amount`. It is also the name of the form's field.
     pub(super) path: String,
-    pub(super) label: String,
+    pub(super) label: Text,
 }
 
 impl AmountFields {
@@ -40,7 +41,7 @@ impl AmountFields {
     pub(super) fn list(&self) -> Vec<AmountField> {
         let mut fields: Vec<AmountField> = Vec::new();
         for (set, _) in &self.0 {
-            let (path, label) = (set.field.to_string(), format!("Amount ({})", set.name));
+            let (path, label) = (set.field.to_string(), t!("propose-amount", name = set.name));
             if fields.iter().all(|field| field.path != path) {
                 fields.push(AmountField { path, label });
             }
@@ -74,10 +75,7 @@ impl AmountFields {
                 .map(|(_, sum)| sum.amount)
                 .filter(|amount| *amount <= TIER_AMOUNT_MAX);
             let Some((amount, member)) = amount.zip(member_at(document, &path)) else {
-                let error = format!(
-                    "Enter the amount for {} as a whole number above 0, like 1500.",
-                    set.name
-                );
+                let error = t!("propose-enter-amount-whole", name = set.name);
                 return Err(FieldError::general(error));
             };
             *member = amount.into();
@@ -92,7 +90,7 @@ pub(in crate::pages) async fn amounts_of(
     api: &dyn Api,
     shell: &Shell,
     proposal: &Proposal,
-) -> Result<Vec<String>, ApiError> {
+) -> Result<Vec<Text>, ApiError> {
     if proposal.content.get() == "{}" {
         return Ok(Vec::new());
     }
@@ -104,7 +102,7 @@ pub(in crate::pages) async fn amounts_of(
     let text = format!(r#"{{"content":{}}}"#, proposal.content.get());
     let amounts = sets.map(TierSet::from).filter_map(|set| {
         let amount = written_sum(set.amount_in(&text).ok()??);
-        Some(format!("Amount ({}): {amount}", set.name))
+        Some(t!("propose-amount-name-amount", name = set.name, amount))
     });
     Ok(amounts.collect())
 }

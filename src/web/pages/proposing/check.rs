@@ -3,7 +3,8 @@
 use aegis_answers::drafts::Draft;
 use aegis_answers::proposals::{DocumentOption, ProposalDraft};
 use aegis_crypto::{Digest, canonicalize};
-use aegis_explain::{SECRET_VOTE, rules, sentence, tier_text};
+use aegis_explain::{rules, secret_warning, tier_text};
+use aegis_language::{Text, t};
 use aegis_ledger::{
     AgentId, AnswerVisibility, Document, Level, Policy, Ratio, Refusal, RequiredTier, Terms,
 };
@@ -38,17 +39,17 @@ struct CheckPage<'f> {
     title: String,
     description: Description,
     justification: Option<String>,
-    kind: &'static str,
+    kind: Text,
     options: Vec<CheckedOption>,
     budget: Option<String>,
     currency: Option<String>,
     settings: Vec<SettingRow>,
     /// A warning about secret votes.
-    warning: Option<String>,
+    warning: Option<Text>,
     /// Says why the amount needs a larger majority.
-    tier: Option<String>,
+    tier: Option<Text>,
     /// The words on the button that signs.
-    action: &'static str,
+    action: Text,
     /// The document as the author signs it, except for the salt.
     document: String,
     /// The members of the document that are not texts.
@@ -72,7 +73,7 @@ pub(super) async fn page(
     written_in: Option<&Draft>,
 ) -> Result<Result<HtmlPage, FieldError>, ApiError> {
     if draft.settings.metadata().is_some() && shell.level < Level::Three {
-        let error = "A later start, hidden answers and repeated votes need a newer version of this cluster.";
+        let error = t!("check-later-start-hidden");
         return Ok(Err(FieldError::general(error)));
     }
     let electors = match fields.has("quorum") {
@@ -99,11 +100,11 @@ pub(super) async fn page(
     };
     let (text, parsed) = match read_in_tier(canonical(&document), tier.as_ref()) {
         Ok(read) => read,
-        Err(refusal) => return Ok(Err(FieldError::general(sentence(&refusal.to_string())))),
+        Err(refusal) => return Ok(Err(FieldError::of_refusal(&refusal))),
     };
     let counting = parsed.counting();
     if !counting.is_default() && shell.level < Level::Six {
-        let error = "These settings for the count need a newer version of this cluster.";
+        let error = t!("check-these-settings-count");
         return Ok(Err(FieldError::general(error)));
     }
     let policies = SpacePolicies::read(api, shell.space()).await?;
@@ -111,6 +112,7 @@ pub(super) async fn page(
         status: 500,
         code: "internal".to_owned(),
         detail: "the node names no rules for this kind of proposal".to_owned(),
+        reason: None,
     })?;
     let in_meeting = match counting.later.meeting {
         Some(id) => Some(
@@ -126,7 +128,7 @@ pub(super) async fn page(
     let (text, parsed) = match parsed.may_need_threshold() {
         true => match read_in_tier(parsed.with_threshold_of(&text, policy), None) {
             Ok(read) => read,
-            Err(refusal) => return Ok(Err(FieldError::general(sentence(&refusal.to_string())))),
+            Err(refusal) => return Ok(Err(FieldError::of_refusal(&refusal))),
         },
         false => (text, parsed),
     };
@@ -170,13 +172,13 @@ pub(super) async fn page(
             shell.space(),
             usual_rule(policy, counting.threshold),
         ),
-        warning: is_secret.then(|| format!("This vote is {SECRET_VOTE}.")),
+        warning: is_secret.then(secret_warning),
         tier: tier.map(|tier| tier_text(&tier, None)),
         action: match (draft.opens_at_once, draft.settings.opens_at) {
-            (true, _) => "Open voting",
-            (false, Some(_)) => "Schedule voting",
-            (false, None) if in_meeting.is_some() => "Put it to the meeting",
-            (false, None) => "Publish it without opening",
+            (true, _) => t!("meeting-open-voting"),
+            (false, Some(_)) => t!("check-schedule-voting"),
+            (false, None) if in_meeting.is_some() => t!("meeting-put-meeting"),
+            (false, None) => t!("check-publish-without-opening"),
         },
         signed: members("document", &text, &TEXTS)?,
         document: text,
@@ -188,7 +190,13 @@ pub(super) async fn page(
         true => Script::Writing,
         false => Script::Proposing,
     };
-    Ok(Ok(HtmlPage::render(200, &page, script, None)))
+    Ok(Ok(HtmlPage::render(
+        page.shell.language,
+        200,
+        &page,
+        script,
+        None,
+    )))
 }
 
 /// Reads a document after adding what its tier needs. Returns its new text too.
@@ -201,7 +209,7 @@ fn read_in_tier(text: String, tier: Option<&RequiredTier>) -> Result<(String, Do
 }
 
 /// Says how a policy decides a vote that has no method of its own.
-fn usual_rule(policy: &Policy, raised: Option<Ratio>) -> String {
+fn usual_rule(policy: &Policy, raised: Option<Ratio>) -> Text {
     let terms = Terms {
         policy: policy.to_canonical(),
         method: policy.method.as_str().to_owned(),
@@ -215,7 +223,7 @@ fn usual_rule(policy: &Policy, raised: Option<Ratio>) -> String {
         deadline_ms: 0,
         joint_key: None,
     };
-    rules(&terms, None, 1).join(" ")
+    Text::paragraph(rules(&terms, None, 1))
 }
 
 fn options(options: &[DocumentOption], names: &Value) -> Vec<CheckedOption> {

@@ -4,6 +4,7 @@ use aegis_answers::Time;
 use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_explain::time::duration;
 use aegis_explain::{ElectionOutcome, OptionLabels};
+use aegis_language::{Language, t};
 use aegis_ledger::{
     AgentType, Category, Deadline, Document, Electorate, LedgerTime, Level, Majority, Method,
     NONE_OPTION, ProposalSettings, Ratio,
@@ -27,7 +28,10 @@ pub(super) fn copy(
     fields.add("why", proposal.justification.as_deref().unwrap_or_default());
     let review = proposal.review();
     fields.add("expect", review.expect.unwrap_or_default());
-    fields.add("review", review.after_s.map(duration).unwrap_or_default());
+    fields.add(
+        "review",
+        review.after_s.map(typed_duration).unwrap_or_default(),
+    );
     copy_answers(fields, proposal, document);
     copy_electors(fields, document);
     if document.category != Category::Standard {
@@ -60,7 +64,7 @@ pub(super) fn copy(
             document.threshold.or(counting.threshold).map(typed_share),
         ),
         ("absent", counting.absent.map(typed_share)),
-        ("hold", counting.hold_s.map(duration)),
+        ("hold", counting.hold_s.map(typed_duration)),
         ("rounds", document.max_rounds.map(|it| it.to_string())),
     ];
     for (name, number) in numbers {
@@ -85,8 +89,12 @@ fn is_none(proposal: &Proposal, id: &str) -> bool {
 }
 
 /// Turns a copy into a single vote between the tied options, for the seats that are still empty.
-pub(super) fn narrow_to_run_off(fields: &mut ProposalFields, proposal: &Proposal) {
-    let title = format!("Run-off: {}", proposal.title);
+pub(super) fn narrow_to_run_off(
+    fields: &mut ProposalFields,
+    proposal: &Proposal,
+    language: Language,
+) {
+    let title = t!("propose-run-off", title = proposal.title).in_language(language);
     fields.set(
         "title",
         String::from_iter(title.chars().take(TITLE_CHARS_MAX)),
@@ -206,4 +214,9 @@ fn typed_share(share: Ratio) -> String {
         true => format!("{percent} %"),
         false => share.to_string(),
     }
+}
+
+/// Writes a duration as the form reads it in every language.
+fn typed_duration(seconds: u64) -> String {
+    duration(seconds).to_string()
 }

@@ -6,6 +6,7 @@ use aegis_answers::proposals::{CURRENCY_CHARS_MAX, ProposalDraft, parse_share, r
 use aegis_crypto::Digest;
 use aegis_explain::sums::{TypedSum, split_sum};
 use aegis_explain::time::parse_seconds;
+use aegis_language::{Text, t};
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_ledger::{AnswerVisibility, Majority, REPEATS_MAX, TieRule};
 use jiff::Timestamp;
@@ -60,8 +61,7 @@ struct Drafter<'f> {
 }
 
 impl<'f> Drafter<'f> {
-    fn refuse(&mut self, field: &'static str, text: impl Into<String>) {
-        let text = text.into();
+    fn refuse(&mut self, field: &'static str, text: Text) {
         self.errors.push(FieldError { field, text });
     }
 
@@ -70,7 +70,7 @@ impl<'f> Drafter<'f> {
         &mut self,
         field: &'static str,
         parse: impl FnOnce(&str) -> Option<T>,
-        error: &str,
+        error: Text,
     ) -> Option<T> {
         let typed = Some(self.fields.get(field)).filter(|typed| !typed.is_empty())?;
         let value = parse(typed);
@@ -91,10 +91,14 @@ impl<'f> Drafter<'f> {
         // A pasted title can contain tabs.
         let title = self.fields.get("title").replace(char::is_control, " ");
         match title.chars().count() {
-            0 => self.refuse("title", "Enter a title."),
+            0 => self.refuse("title", t!("propose-enter-title")),
             found if found > TITLE_CHARS_MAX => self.refuse(
                 "title",
-                format!("The title has {found} characters. Shorten it to {TITLE_CHARS_MAX}."),
+                t!(
+                    "propose-title-character-characters-shorten",
+                    title_chars_max = TITLE_CHARS_MAX,
+                    found
+                ),
             ),
             _ => {}
         }
@@ -109,7 +113,7 @@ impl<'f> Drafter<'f> {
     fn review(&mut self) {
         let expected = self.fields.get("expect").replace(char::is_control, " ");
         self.draft.review.expect = Some(expected).filter(|expected| !expected.is_empty());
-        let error = "Write the time until the report like 180 days.";
+        let error = t!("propose-write-time-until");
         self.draft.review.after_s = self.optional("review", days, error);
     }
 
@@ -129,9 +133,14 @@ impl<'f> Drafter<'f> {
         let lines = (1_usize..).zip(lines).filter(|(_, line)| !line.is_empty());
         let has_none = self.fields.has("none") && kind != "budget";
         match lines.clone().count() + usize::from(has_none) {
-            ..2 => self.refuse("options", "Give at least two options."),
+            ..2 => self.refuse("options", t!("propose-give-least-two-options")),
             2..=OPTIONS_MAX => {}
-            _ => return self.refuse("options", format!("Give at most {OPTIONS_MAX} options.")),
+            _ => {
+                return self.refuse(
+                    "options",
+                    t!("propose-give-most-options", options_max = OPTIONS_MAX),
+                );
+            }
         }
         let (mut names, mut sums) = (Vec::new(), Vec::new());
         for (number, line) in lines {
@@ -140,7 +149,7 @@ impl<'f> Drafter<'f> {
                 _ => (line, None),
             };
             if names.contains(&name) {
-                let error = format!("Line {number} of the options repeats “{name}”.");
+                let error = t!("propose-line-options-repeats", number, name);
                 self.refuse("options", error);
             }
             names.push(name);
@@ -166,24 +175,23 @@ impl<'f> Drafter<'f> {
             "absolute" if has_totals => Some(Majority::Absolute),
             "present" if has_totals || kind == "sides" => Some(Majority::Present),
             "absolute" | "present" if kind != "sides" => {
-                self.refuse(
-                    "needs",
-                    "Only a vote in which people choose options can need such a majority.",
-                );
+                self.refuse("needs", t!("propose-only-vote-which"));
                 None
             }
             _ => None,
         };
         if ["approval", "budget"].contains(&kind) {
             self.draft.counting.choose =
-                self.up_to_options("choose", "how many each voter can choose");
+                self.up_to_options("choose", |options| t!("propose-write-how-many", options));
         }
         match kind {
             "sides" => {}
             "budget" => self.draft.counting.complete = self.fields.has("complete"),
             _ => {
                 self.draft.counting.seats = self
-                    .up_to_options("seats", "how many are elected")
+                    .up_to_options("seats", |options| {
+                        t!("propose-write-how-many-elected", options)
+                    })
                     .unwrap_or(1);
                 if self.fields.get("tie") == TieRule::Undecided.as_str() {
                     self.draft.counting.tie = TieRule::Undecided;
@@ -193,23 +201,20 @@ impl<'f> Drafter<'f> {
     }
 
     /// Reads a number from 1 to the number of options.
-    fn up_to_options(&mut self, field: &'static str, what: &str) -> Option<u32> {
+    fn up_to_options(&mut self, field: &'static str, error: fn(usize) -> Text) -> Option<u32> {
         let options = self.draft.options.len().max(2);
-        let error = format!(
-            "Write {what} as a number from 1 to {options}, which is the number of options."
-        );
+        let error = error(options);
         let fits = |number: &u32| (1..=options).contains(&(*number as usize));
-        self.optional(field, |typed| typed.parse().ok().filter(fits), &error)
+        self.optional(field, |typed| typed.parse().ok().filter(fits), error)
     }
 
     fn costly_option(&mut self, number: usize, line: &'f str) -> (&'f str, Option<TypedSum<'f>>) {
-        let advice = match split_sum(line, self.fields.get("currency")) {
-            Some(("", _)) => "has no name. Write it before the cost",
+        let error = match split_sum(line, self.fields.get("currency")) {
+            Some(("", _)) => t!("propose-line-options-no", number, line),
             Some((name, cost)) => return (name, Some(cost)),
-            None => "needs a cost at its end: a whole number above 0, without cents",
+            None => t!("propose-line-options-needs", number, line),
         };
-        let error =
-            format!("Line {number} of the options, “{line}”, {advice}, like “Trees: 1500”.");
+
         self.refuse("options", error);
         (line, None)
     }
@@ -218,13 +223,13 @@ impl<'f> Drafter<'f> {
     fn budget(&mut self, costs: &[(usize, TypedSum<'f>)]) -> Option<&'f str> {
         let named = self.fields.get("currency");
         if named.chars().count() > CURRENCY_CHARS_MAX {
-            self.refuse("currency", "Give a short currency, like € or CHF.");
+            self.refuse("currency", t!("propose-give-short-currency"));
         }
         let budget = split_sum(self.fields.get("budget"), named);
         let budget = budget.and_then(|(name, sum)| name.is_empty().then_some(sum));
         self.draft.budget = budget.map(|budget| budget.amount);
         if budget.is_none() {
-            let error = "Enter the budget as a whole number above 0, like 5000.";
+            let error = t!("propose-enter-budget-whole");
             self.refuse("budget", error);
         }
         let sums = budget.iter().chain(costs.iter().map(|(_, cost)| cost));
@@ -237,52 +242,56 @@ impl<'f> Drafter<'f> {
         if let Some(currency) = currency
             && let Some(other) = currencies.find(|other| !other.eq_ignore_ascii_case(currency))
         {
-            let error =
-                format!("Some sums are in {currency} and others in {other}. Use only one of them.");
+            let error = t!("propose-some-sums-others", currency, other);
             self.refuse("currency", error);
         }
         for (number, cost) in costs {
             if budget.is_some_and(|budget| cost.amount > budget.amount) {
-                let error = format!(
-                    "Line {number} of the options costs {}, which is more than the whole budget.",
-                    cost.amount
-                );
+                let error = t!("propose-line-options-costs", amount = cost.amount, number);
                 self.refuse("options", error);
             }
         }
         currency
     }
 
-    /// Reads a time that must be later than `earliest`. `event` is what happens then, and `after` names `earliest`.
-    fn time_after(
+    /// Reads a time that must be later than the opening. `missing` is the error without one, and `event` is what happens then.
+    fn later_time(
         &mut self,
         field: &'static str,
-        event: &str,
-        (earliest, after): (Timestamp, &str),
+        now: Timestamp,
+        [missing, event]: [Text; 2],
     ) -> Option<Timestamp> {
-        let time = self.fields.time(field);
+        let (time, opens) = (self.fields.time(field), self.opening(now));
         match time {
-            None => self.refuse(field, format!("Enter the day and the time when {event}.")),
-            Some(time) if time <= earliest => {
-                self.refuse(field, format!("The time when {event} must be {after}."));
+            None => self.refuse(field, missing),
+            Some(time) if time > opens => {}
+            Some(_) if opens > now => {
+                self.refuse(field, t!("propose-must-after-voting-opens", event))
             }
-            Some(_) => {}
+            Some(_) => self.refuse(field, t!("propose-must-future", event)),
         }
         time
     }
 
-    /// The time at which the first vote opens, and the words for a later time.
-    fn opening(&self, now: Timestamp) -> (Timestamp, &'static str) {
-        match self.draft.settings.opens_at {
-            Some(opens) if opens > now => (opens, "after voting opens"),
-            _ => (now, "in the future"),
-        }
+    /// The time at which the first vote opens.
+    fn opening(&self, now: Timestamp) -> Timestamp {
+        self.draft
+            .settings
+            .opens_at
+            .map_or(now, |opens| opens.max(now))
     }
 
     fn schedule(&mut self, now: Timestamp) {
         match self.fields.get("start") {
             "later" => {
-                let opens = self.time_after("opens", "voting opens", self.opening(now));
+                let opens = self.later_time(
+                    "opens",
+                    now,
+                    [
+                        t!("propose-enter-day-time"),
+                        t!("propose-time-when-voting-opens"),
+                    ],
+                );
                 self.draft.settings.opens_at = opens;
             }
             "draft" => {}
@@ -290,7 +299,14 @@ impl<'f> Drafter<'f> {
         }
         let period = self.fields.period();
         if period == UNTIL {
-            self.draft.deadline = self.time_after("closes", "voting ends", self.opening(now));
+            self.draft.deadline = self.later_time(
+                "closes",
+                now,
+                [
+                    t!("propose-enter-day-time-when"),
+                    t!("propose-time-when-voting-ends"),
+                ],
+            );
         } else {
             self.draft.period_s = period.parse().ok();
         }
@@ -305,7 +321,10 @@ impl<'f> Drafter<'f> {
     fn electors(&mut self) {
         let who = BTreeSet::from_iter(self.fields.all("who"));
         if self.fields.all("who").len() + self.fields.all("group").len() > CHOSEN_MAX {
-            let error = format!("Choose at most {CHOSEN_MAX} members or groups.");
+            let error = t!(
+                "propose-choose-most-members-groups",
+                chosen_max = CHOSEN_MAX
+            );
             return self.refuse("electors", error);
         }
         let mut filter = Map::new();
@@ -319,28 +338,25 @@ impl<'f> Drafter<'f> {
             (true, true) => {}
             (false, true) => self.draft.electorate = Some(json!(who)),
             (true, false) => self.draft.electorate = Some(filter.into()),
-            (false, false) => self.refuse(
-                "electors",
-                "You have chosen members by name and also in another way. Use only one way.",
-            ),
+            (false, false) => self.refuse("electors", t!("propose-you-chosen-members")),
         }
     }
 
     fn rules(&mut self) {
         self.draft.category = self.chosen("category", CATEGORIES);
         if self.draft.category.is_some() && self.fields.kind() != "sides" {
-            let error = "A vote between options is always ordinary. Ask for or against instead.";
+            let error = t!("propose-vote-between-options");
             self.refuse("category", error);
         }
         if people_in(self.fields.get("quorum")).is_none() {
-            let error = "Write how many must vote like 4 people, 50 % or 2/3.";
+            let error = t!("propose-write-how-many-must");
             self.draft.quorum = self.optional("quorum", share, error);
         }
-        let error = "Write the rounds as a number, like 2.";
+        let error = t!("propose-write-rounds-number");
         self.draft.rounds = self.optional("rounds", |typed| typed.parse().ok(), error);
         let method = self.draft.method.clone();
         if self.fields.kind() == "sides" && method.as_deref() != Some("unanimous") {
-            let error = "Write the share of the votes that it needs like 75 % or 2/3.";
+            let error = t!("propose-write-share-votes");
             self.draft.threshold = self.optional("threshold", share, error);
         }
         self.draft.settings.results = match self.fields.get("results") {
@@ -350,7 +366,7 @@ impl<'f> Drafter<'f> {
         };
         let can_be_secret = method.is_none_or(|method| SECRET_METHODS.contains(&method.as_str()));
         if self.draft.settings.results == AnswerVisibility::Secret && !can_be_secret {
-            let error = "A vote that is counted in this way cannot be secret. You can hide the answers until voting ends.";
+            let error = t!("propose-vote-counted-way");
             self.refuse("results", error);
         }
     }
@@ -359,14 +375,14 @@ impl<'f> Drafter<'f> {
         if self.fields.kind() != "sides" {
             return;
         }
-        let error = "Write how much a missing vote counts like 1/10 or 10 %.";
+        let error = t!("propose-write-how-much");
         self.draft.counting.absent = self.optional("absent", typed_ratio, error);
-        let error = "Write how long it must be passing like 7 days or 12 hours.";
+        let error = t!("propose-write-how-long");
         let Some(hold_s) = self.optional("hold", days, error) else {
             return;
         };
         self.draft.counting.hold_s = Some(hold_s);
-        let (opens, _) = self.opening(now);
+        let opens = self.opening(now);
         let until_deadline = self
             .draft
             .deadline
@@ -377,11 +393,11 @@ impl<'f> Drafter<'f> {
             .or(until_deadline)
             .is_some_and(|period_s| period_s <= hold_s)
         {
-            let error = "Voting must last longer than the time for which it must be passing.";
+            let error = t!("propose-voting-must-last");
             self.refuse("hold", error);
         }
         if self.draft.settings.results != AnswerVisibility::Always {
-            let error = "People must see whether it is passing, so the answers cannot be hidden.";
+            let error = t!("propose-people-must-see");
             self.refuse("results", error);
         }
     }
@@ -392,10 +408,10 @@ impl<'f> Drafter<'f> {
             let count = typed.parse::<u32>().ok().filter(|count| *count > 0)?;
             serde_json::from_value(json!({ unit: count })).ok()
         };
-        let error = "Write how often the vote repeats as a number, like 2.";
+        let error = t!("propose-write-how-often");
         let Some(every) = self.optional("every", interval, error) else {
             if !self.fields.has("every") && (self.fields.has("times") || self.fields.has("until")) {
-                self.refuse("every", "Say how often the vote repeats.");
+                self.refuse("every", t!("propose-say-how-often"));
             }
             return;
         };
@@ -405,24 +421,30 @@ impl<'f> Drafter<'f> {
                 .ok()
                 .filter(|times| (2..=REPEATS_MAX).contains(times))
         };
-        let error = format!("The number of votes must be from 2 to {REPEATS_MAX}.");
-        let times = self.optional("times", times, &error);
+        let error = t!("propose-number-votes-must", repeats_max = REPEATS_MAX);
+        let times = self.optional("times", times, error);
         let until = match (self.fields.has("times"), self.fields.has("until")) {
             (true, false) => None,
-            (false, true) => self.time_after("until", "the votes stop", self.opening(now)),
+            (false, true) => self.later_time(
+                "until",
+                now,
+                [
+                    t!("propose-enter-day-time-when-votes"),
+                    t!("propose-time-when-votes-stop"),
+                ],
+            ),
             _ => {
-                let error = "Give either the number of votes, or the time when they stop.";
+                let error = t!("propose-give-either-number");
                 self.refuse("times", error);
                 None
             }
         };
         if self.fields.get("period") == UNTIL {
-            let error =
-                "A vote that repeats cannot end at one time. Choose how many days it lasts.";
+            let error = t!("propose-vote-repeats-cannot");
             self.refuse("period", error);
         }
         if self.draft.settings.results == AnswerVisibility::Secret {
-            self.refuse("results", "A secret vote cannot repeat.");
+            self.refuse("results", t!("propose-secret-vote-cannot-repeat"));
         }
         let settings = &mut self.draft.settings;
         (settings.every, settings.times, settings.until) = (Some(every), times, until);
@@ -596,7 +618,9 @@ mod tests {
     fn an_error_names_its_line() {
         let form = "title=Yard&kind=budget&budget=90&options=%0ABench+60%0A%0ATrees+12.50%0ABench+7%0ARoof+100";
         let errors = drafted(form).unwrap_err().into_iter();
-        let lines: Vec<_> = errors.map(|error| error.text[..6].to_owned()).collect();
+        let lines: Vec<_> = errors
+            .map(|error| error.text.to_string()[..6].to_owned())
+            .collect();
         assert_eq!(lines, ["Line 4", "Line 5", "Line 6"]);
     }
 

@@ -1,8 +1,9 @@
 //! The fields of the form for a proposal, as they were typed.
 
 use aegis_answers::proposals::DraftSettings;
-use aegis_ledger::TieRule;
-use aegis_ledger::ZoneOffsets;
+use aegis_explain::{ProblemReason, refusal_sentence};
+use aegis_language::{Text, t};
+use aegis_ledger::{Refusal, TieRule, ZoneOffsets};
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::TimeZone;
@@ -149,8 +150,13 @@ impl ProposalFields {
         (!is_utc && zone.check().is_ok()).then_some(zone)
     }
 
-    pub(in crate::pages) fn zone_name(&self) -> &str {
-        self.zone.iana_name().unwrap_or("that of this computer")
+    /// Names the time zone in which the form's times are read. A script replaces it by the browser's.
+    pub(in crate::pages) fn zone(&self) -> Text {
+        let name = self
+            .zone
+            .iana_name()
+            .map_or_else(|| t!("propose-computer"), Text::verbatim);
+        name.within("bdi", &[("data-zone", "")])
     }
 
     pub(super) fn has_further_settings(&self) -> bool {
@@ -173,14 +179,16 @@ fn instant_field(name: &str) -> String {
 pub(super) struct FieldError {
     /// The field to correct. Empty if the error is about the whole proposal.
     pub(super) field: &'static str,
-    pub(super) text: String,
+    pub(super) text: Text,
 }
 
 impl FieldError {
-    pub(super) fn general(text: impl Into<String>) -> Self {
-        Self {
-            field: "",
-            text: text.into(),
-        }
+    pub(super) const fn general(text: Text) -> Self {
+        Self { field: "", text }
+    }
+
+    pub(super) fn of_refusal(refusal: &Refusal) -> Self {
+        let reason = ProblemReason::of_refusal(refusal);
+        Self::general(refusal_sentence(&refusal.to_string(), reason.as_ref()))
     }
 }

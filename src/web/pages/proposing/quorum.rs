@@ -1,6 +1,7 @@
 //! The quorum of a new proposal. A document has only a share, so a number of people becomes a share of today's electors.
 
 use aegis_answers::people::{self, NamedAgent};
+use aegis_language::{Text, t};
 use aegis_ledger::{Policy, Ratio, Role, Standing};
 use serde_json::{Value, json};
 
@@ -54,9 +55,9 @@ impl Electors {
     }
 
     /// Says how many must vote, like `at present 3 of 6`.
-    pub(super) fn needed(self, quorum: Ratio, policy: &Policy) -> String {
+    pub(super) fn needed(self, quorum: Ratio, policy: &Policy) -> Text {
         let needed = quorum.ceil_of(self.0).max(policy.quorum_heads_min);
-        format!("at present {needed} of {}", self.0)
+        t!("propose-present", electors = self.0, needed)
     }
 }
 
@@ -67,11 +68,9 @@ pub(super) fn share_of(people: u64, electors: Option<Electors>) -> Result<Value,
             return Ok(json!(format!("{people}/{size}")));
         }
         Some(Electors(size)) => {
-            format!(
-                "At present, {size} can vote. Enter a number from 1 to {size}, or a share like 50 %."
-            )
+            t!("propose-present-can-vote", size)
         }
-        None => "Write how many must vote as a share, like 50 % or 2/3.".to_owned(),
+        None => t!("propose-write-how-many-must-vote"),
     };
     Err(FieldError {
         field: "quorum",
@@ -82,14 +81,18 @@ pub(super) fn share_of(people: u64, electors: Option<Electors>) -> Result<Value,
 /// The error for a quorum that is lower than that of the policy.
 pub(super) fn too_low(policy: &Policy, electors: Option<Electors>) -> FieldError {
     let least = policy.quorum_minimum;
-    let people = electors.map(|Electors(size)| format!("{} people or ", least.ceil_of(size)));
+    let percent = least.ceil_of(100);
+    let text = match electors {
+        Some(Electors(size)) => t!(
+            "propose-you-can-only",
+            people = least.ceil_of(size),
+            percent
+        ),
+        None => t!("propose-you-can-only-ask", percent),
+    };
     FieldError {
         field: "quorum",
-        text: format!(
-            "You can only ask for more voters than the rules do. Enter at least {}{} %, or nothing.",
-            people.unwrap_or_default(),
-            least.ceil_of(100)
-        ),
+        text,
     }
 }
 

@@ -1,7 +1,8 @@
 //! Runs the ledger's checks on a new proposal, and says each refusal at the field that has caused it.
 
 use aegis_explain::time::duration;
-use aegis_explain::{sentence, share_text};
+use aegis_explain::{category_name, share_text};
+use aegis_language::{Text, t};
 use aegis_ledger::{Category, Deadline, Document, LedgerTime, Level, Policy, Refusal};
 use jiff::Timestamp;
 
@@ -26,15 +27,15 @@ impl Opening<'_> {
         if document.method.is_none() && asked.is_some_and(|asked| asked < policy.threshold) {
             return Err(FieldError {
                 field: "threshold",
-                text: format!(
-                    "You can only ask for a larger share than the rules do, which is {}.",
-                    share_text(policy.threshold)
+                text: t!(
+                    "propose-you-can-only-ask-larger",
+                    share = share_text(policy.threshold)
                 ),
             });
         }
         let checked = document.check_opening(self.text, policy, self.level, self.time());
         checked.map_err(|refusal| {
-            let general = || FieldError::general(sentence(&refusal.to_string()));
+            let general = || FieldError::of_refusal(&refusal);
             self.at_field(&refusal).unwrap_or_else(general)
         })
     }
@@ -52,23 +53,23 @@ impl Opening<'_> {
         }
         let allowed = self.document.rounds_allowed(self.policy, self.level).ok()?;
         let vote = match self.document.category {
-            Category::Standard => "A vote".to_owned(),
-            category => format!("A {} vote", category.as_str()),
+            Category::Standard => t!("propose-vote"),
+            category => t!(
+                "propose-a-vote-category",
+                category = category_name(category)
+            ),
         };
         let (field, text) = match (rule.as_str(), allowed) {
-            ("max_rounds", 1) => (
-                "rounds",
-                format!("{vote} has only one round. Leave the rounds empty."),
-            ),
-            ("max_rounds", _) => ("rounds", format!("{vote} has at most {allowed} rounds.")),
+            ("max_rounds", 1) => ("rounds", t!("propose-only-one-round", vote)),
+            ("max_rounds", _) => ("rounds", t!("propose-most-round-rounds", vote, allowed)),
             ("voting_period", _) => self.period(&vote, self.document.max_rounds.unwrap_or(allowed)),
-            ("method", _) => ("majority", sentence(&refusal.to_string())),
+            ("method", _) => ("majority", FieldError::of_refusal(refusal).text),
             _ => return None,
         };
         Some(FieldError { field, text })
     }
 
-    fn period(&self, vote: &str, rounds: u32) -> (&'static str, String) {
+    fn period(&self, vote: &Text, rounds: u32) -> (&'static str, Text) {
         let (field, period_s) = match self.document.deadline {
             Deadline::At(end) => ("closes", end.since_ms(self.time()) / 1_000),
             Deadline::After(period_s) => ("period", period_s),
@@ -79,14 +80,17 @@ impl Opening<'_> {
             .voting_period_min_s
             .saturating_mul(rounds.into());
         let text = match (period_s < least_s, rounds) {
-            (true, 1) => format!("{vote} lasts at least {}.", duration(least_s)),
-            (true, _) => format!(
-                "{vote} with {rounds} rounds lasts at least {}.",
-                duration(least_s)
+            (true, 1) => t!("propose-lasts-least", least_s = duration(least_s), vote),
+            (true, _) => t!(
+                "propose-round-rounds-lasts-least",
+                least_s = duration(least_s),
+                vote,
+                rounds
             ),
-            (false, _) => format!(
-                "{vote} lasts at most {}.",
-                duration(aegis_ledger::VOTING_PERIOD_MAX_S)
+            (false, _) => t!(
+                "propose-lasts-most",
+                voting_period_max_s = duration(aegis_ledger::VOTING_PERIOD_MAX_S),
+                vote
             ),
         };
         (field, text)

@@ -5,6 +5,7 @@
 
 use aegis_answers::people::NamedSpace;
 use aegis_explain::time::{duration, local};
+use aegis_language::{Text, ToText, t};
 use jiff::Timestamp;
 use serde_json::Value;
 
@@ -18,20 +19,20 @@ use crate::people::{Names, Person};
 
 /// A line in the list of settings.
 pub(super) struct SettingRow {
-    pub(super) label: &'static str,
+    pub(super) label: Text,
     /// The place of the value in the document. `None` if the row says what applies without a setting.
     pub(super) path: Option<String>,
     pub(super) value: SettingValue,
     /// More about the value.
-    pub(super) note: String,
+    pub(super) note: Text,
 }
 
 pub(super) enum SettingValue {
-    Words(String),
+    Words(Text),
     Time(Moment),
     People(Vec<Person>),
     /// The address of a page, and its name.
-    Link(String, String),
+    Link(String, Text),
 }
 
 /// Lists the settings of a document, except for its options.
@@ -40,7 +41,7 @@ pub(super) struct SettingRows<'d> {
     /// Whether this machine is the reader's own, and so has the reader's time zone.
     pub(super) is_own: bool,
     /// The quorum as a number of people.
-    pub(super) voters_needed: Option<String>,
+    pub(super) voters_needed: Option<Text>,
     pub(super) rows: Vec<SettingRow>,
 }
 
@@ -50,77 +51,82 @@ impl SettingRows<'_> {
         mut self,
         names: &Names,
         space: Option<&NamedSpace>,
-        rule: String,
+        rule: Text,
     ) -> Vec<SettingRow> {
         self.electors(names, space);
         self.schedule();
         self.rules(rule);
         self.review();
-        self.add_words("Written in the draft", "metadata/draft/id", |id| {
-            id.as_str().map(str::to_owned)
+        self.add_words(t!("setting-written-draft"), "metadata/draft/id", |id| {
+            id.as_str().map(Text::verbatim)
         });
-        self.add_people("Written by", "metadata/draft/editors", names);
+        self.add_people(t!("setting-written"), "metadata/draft/editors", names);
         self.rows
     }
 
     /// Lists the amounts at these paths, which are written with dots.
     pub(super) fn amounts(&mut self, paths: impl Iterator<Item = String>) {
         for path in paths {
-            self.add_words("Amount", &path.replace('.', "/"), number);
+            self.add_words(t!("setting-amount"), &path.replace('.', "/"), number);
         }
     }
 
     fn electors(&mut self, names: &Names, space: Option<&NamedSpace>) {
-        const LABEL: &str = "Who decides";
+        let label = || t!("setting-who-decides");
         let before = self.rows.len();
-        self.add_people(LABEL, "electorate", names);
-        self.add_words("Groups that decide", "electorate/groups", |groups| {
-            Some(texts(groups)?.join(", "))
+        self.add_people(label(), "electorate", names);
+        self.add_words(t!("setting-groups-decide"), "electorate/groups", |groups| {
+            Some(texts(groups)?.join(", ").to_text())
         });
-        self.add_words(LABEL, "electorate/types", |_| {
-            Some("Only people".to_owned())
+        self.add_words(label(), "electorate/types", |_| {
+            Some(t!("setting-only-people"))
         });
         if self.rows.len() == before {
-            let space = space.map_or_else(String::new, |space| format!(" in {}", space.name));
-            self.add_usual(LABEL, format!("Everybody{space}"));
+            let everybody = space.map_or_else(
+                || t!("setting-everybody"),
+                |space| t!("setting-everybody-in-space", space = space.name),
+            );
+            self.add_usual(label(), everybody);
         }
     }
 
     fn schedule(&mut self) {
-        const OPENS: &str = "Voting opens";
-        const ZONE: &str = "It follows the clocks in";
-        let link = |page: &'static str, name: Option<&'static str>| {
+        let (opens, clocks) = (
+            || t!("setting-voting-opens"),
+            || t!("setting-follows-clocks"),
+        );
+        let link = |page: &'static str, name: Option<Text>| {
             move |id: &Value| {
                 let id = id.as_str()?;
                 Some(SettingValue::Link(
                     format!("{page}/{id}"),
-                    name.unwrap_or(id).to_owned(),
+                    name.unwrap_or_else(|| id.to_text()),
                 ))
             }
         };
         self.add(
-            "It is an amendment of",
+            t!("setting-amendment"),
             "metadata/aegis/amends",
             link("", None),
         );
         if self.add(
-            OPENS,
+            opens(),
             "metadata/aegis/meeting",
-            link("/meetings", Some("In the meeting, by its chair")),
+            link("/meetings", Some(t!("setting-meeting-chair"))),
         ) {
-            self.add_time("Voting ends, at the latest", "voting_deadline");
+            self.add_time(t!("setting-voting-ends-latest"), "voting_deadline");
             return;
         }
-        let start = |value| words(STARTS, value).map(str::to_owned);
-        if !self.add_words(OPENS, "open", |_| start(""))
-            && !self.add_time(OPENS, "metadata/aegis/opens_at")
+        let start = |value| words(STARTS, value);
+        if !self.add_words(opens(), "open", |_| start(""))
+            && !self.add_time(opens(), "metadata/aegis/opens_at")
         {
-            self.add_usual(OPENS, start("draft").unwrap_or_default());
+            self.add_usual(opens(), start("draft").unwrap_or_default());
         }
-        self.add_words("Voting lasts", "voting_period_s", |seconds| {
+        self.add_words(t!("setting-voting-lasts"), "voting_period_s", |seconds| {
             seconds.as_u64().map(duration)
         });
-        self.add_time("Voting ends", "voting_deadline");
+        self.add_time(t!("setting-voting-ends"), "voting_deadline");
         let every = self.document.pointer("/metadata/aegis/repeats/every");
         for unit in every
             .and_then(Value::as_object)
@@ -128,86 +134,101 @@ impl SettingRows<'_> {
             .flat_map(|every| every.keys())
         {
             let path = format!("metadata/aegis/repeats/every/{unit}");
-            self.add_words("It repeats after", &path, |count| {
-                Some(counted(count.as_u64()?, unit))
+            self.add_words(t!("setting-repeats-after"), &path, |count| {
+                counted(count.as_u64()?, unit)
             });
         }
-        let has_zone = self.add_words(ZONE, "metadata/aegis/time_zone", |zone| {
-            zone["name"].as_str().map(str::to_owned)
+        let has_zone = self.add_words(clocks(), "metadata/aegis/time_zone", |zone| {
+            zone["name"].as_str().map(Text::verbatim)
         });
         if every.is_some() && !has_zone {
-            self.add_usual(ZONE, "UTC");
+            self.add_usual(clocks(), "UTC".to_text());
         }
-        self.add_words("Votes in all", "metadata/aegis/repeats/times", number);
-        self.add_time("The votes stop", "metadata/aegis/repeats/until");
+        self.add_words(
+            t!("setting-votes-all"),
+            "metadata/aegis/repeats/times",
+            number,
+        );
+        self.add_time(t!("setting-votes-stop"), "metadata/aegis/repeats/until");
     }
 
-    fn rules(&mut self, rule: String) {
+    fn rules(&mut self, rule: Text) {
         if !self.add_choice(
-            "The answers are",
+            t!("setting-answers"),
             "metadata/aegis/results",
             &[RESULTS, RESULTS_IN_MEETING],
         ) {
-            self.add_usual("The answers are", words(RESULTS, "").unwrap_or_default());
+            self.add_usual(
+                t!("setting-answers"),
+                words(RESULTS, "").unwrap_or_default(),
+            );
         }
-        self.add_choice("Importance", "category", &[CATEGORIES]);
-        if !self.add_choice("Counting", "method", &[MAJORITIES, RANKINGS, OTHER_METHODS]) {
-            self.add_usual("Counting", rule);
+        self.add_choice(t!("setting-importance"), "category", &[CATEGORIES]);
+        if !self.add_choice(
+            t!("setting-counting"),
+            "method",
+            &[MAJORITIES, RANKINGS, OTHER_METHODS],
+        ) {
+            self.add_usual(t!("setting-counting"), rule);
         }
         self.election();
-        self.add_words("It needs, at least", "metadata/aegis/threshold", share);
-        self.add_words("A side needs", "consensus_threshold", share);
-        if self.add_words("Must vote, at least", "quorum", share)
+        self.add_words(t!("setting-needs-least"), "metadata/aegis/threshold", share);
+        self.add_words(t!("setting-side-needs"), "consensus_threshold", share);
+        if self.add_words(t!("setting-must-vote-least"), "quorum", share)
             && let Some((row, needed)) = self.rows.last_mut().zip(self.voters_needed.as_ref())
         {
-            row.note = format!("({needed})");
+            row.note = needed.clone();
         }
         self.add_words(
-            "A missing vote counts against it as",
+            t!("setting-missing-vote-counts-against"),
             "metadata/aegis/absent",
             share,
         );
         self.add_words(
-            "Approved after passing for",
+            t!("setting-approved-after-passing"),
             "metadata/aegis/hold_s",
             |seconds| seconds.as_u64().map(duration),
         );
-        self.add_words("Rounds, at most", "max_rounds", number);
+        self.add_words(t!("setting-rounds-most"), "max_rounds", number);
     }
 
     fn review(&mut self) {
-        self.add_words("Expected effect", "metadata/review/expect", |text| {
-            text.as_str().map(str::to_owned)
-        });
-        self.add_words("Report after", "metadata/review/after_s", |seconds| {
-            seconds.as_u64().map(duration)
-        });
+        self.add_words(
+            t!("setting-expected-effect"),
+            "metadata/review/expect",
+            |text| text.as_str().map(Text::verbatim),
+        );
+        self.add_words(
+            t!("setting-report-after"),
+            "metadata/review/after_s",
+            |seconds| seconds.as_u64().map(duration),
+        );
     }
 
     fn election(&mut self) {
-        const TIE: &str = "If options are tied";
-        self.add_choice("To win, it needs", "metadata/aegis/majority", &[NEEDS]);
+        let tie = || t!("setting-if-options-tied");
+        self.add_choice(t!("setting-win-needs"), "metadata/aegis/majority", &[NEEDS]);
         self.add_words(
-            "If “None of these” wins",
+            t!("setting-if-none-these-wins"),
             "metadata/aegis/none_of_these",
-            |_| Some("The seat stays empty".to_owned()),
+            |_| Some(t!("setting-seat-stays-empty")),
         );
-        self.add_words("Seats", "metadata/aegis/seats", number);
-        self.add_words("Choices, at most", "metadata/aegis/choose", number);
-        self.add_words("Money that is left", "metadata/aegis/complete", |_| {
-            Some("Is spent by raising the shares".to_owned())
+        self.add_words(t!("setting-seats"), "metadata/aegis/seats", number);
+        self.add_words(t!("setting-choices-most"), "metadata/aegis/choose", number);
+        self.add_words(t!("setting-money-left"), "metadata/aegis/complete", |_| {
+            Some(t!("setting-spent-raising-shares"))
         });
         let can_tie =
             self.document.get("options").is_some() && self.document.get("budget").is_none();
-        if !self.add_choice(TIE, "metadata/aegis/tie", &[TIES]) && can_tie {
-            self.add_usual(TIE, words(TIES, "by_id").unwrap_or_default());
+        if !self.add_choice(tie(), "metadata/aegis/tie", &[TIES]) && can_tie {
+            self.add_usual(tie(), words(TIES, "by_id").unwrap_or_default());
         }
     }
 
     /// Adds a row if the document has the setting, and returns whether it has.
     fn add(
         &mut self,
-        label: &'static str,
+        label: Text,
         path: &str,
         show: impl FnOnce(&Value) -> Option<SettingValue>,
     ) -> bool {
@@ -216,8 +237,10 @@ impl SettingRows<'_> {
         };
         // Without a script, the page shows times in UTC, although they were typed in local time.
         let note = match &value {
-            SettingValue::Time(Moment(time)) if self.is_own => format!("({})", local(*time)),
-            _ => String::new(),
+            SettingValue::Time(Moment(time)) if self.is_own => {
+                Text::verbatim(format_args!("({})", local(*time)))
+            }
+            _ => Text::default(),
         };
         self.rows.push(SettingRow {
             label,
@@ -230,14 +253,14 @@ impl SettingRows<'_> {
 
     fn add_words(
         &mut self,
-        label: &'static str,
+        label: Text,
         path: &str,
-        show: impl FnOnce(&Value) -> Option<String>,
+        show: impl FnOnce(&Value) -> Option<Text>,
     ) -> bool {
         self.add(label, path, |value| show(value).map(SettingValue::Words))
     }
 
-    fn add_people(&mut self, label: &'static str, path: &str, names: &Names) {
+    fn add_people(&mut self, label: Text, path: &str, names: &Names) {
         self.add(label, path, |ids| {
             let mut people: Vec<_> = texts(ids)?.into_iter().map(|id| names.of(id)).collect();
             people.sort();
@@ -245,26 +268,25 @@ impl SettingRows<'_> {
         });
     }
 
-    fn add_choice(&mut self, label: &'static str, path: &str, lists: &[Choices]) -> bool {
+    fn add_choice(&mut self, label: Text, path: &str, lists: &[Choices]) -> bool {
         self.add_words(label, path, |value| {
-            let found = lists.iter().find_map(|list| words(list, value.as_str()?));
-            found.map(str::to_owned)
+            lists.iter().find_map(|list| words(list, value.as_str()?))
         })
     }
 
-    fn add_time(&mut self, label: &'static str, path: &str) -> bool {
+    fn add_time(&mut self, label: Text, path: &str) -> bool {
         self.add(label, path, |time| {
             let time: Timestamp = time.as_str()?.parse().ok()?;
             Some(SettingValue::Time(Moment(time)))
         })
     }
 
-    fn add_usual(&mut self, label: &'static str, words: impl Into<String>) {
+    fn add_usual(&mut self, label: Text, words: Text) {
         self.rows.push(SettingRow {
             label,
             path: None,
-            value: SettingValue::Words(words.into()),
-            note: String::new(),
+            value: SettingValue::Words(words),
+            note: Text::default(),
         });
     }
 }
@@ -273,15 +295,15 @@ fn texts(list: &Value) -> Option<Vec<&str>> {
     list.as_array()?.iter().map(Value::as_str).collect()
 }
 
-fn number(number: &Value) -> Option<String> {
-    number.as_u64().map(written_sum)
+fn number(number: &Value) -> Option<Text> {
+    Some(written_sum(number.as_u64()?).to_text())
 }
 
-fn share(share: &Value) -> Option<String> {
+fn share(share: &Value) -> Option<Text> {
     let Some(fraction) = share.as_str() else {
-        return Some(share.to_string());
+        return Some(Text::verbatim(share));
     };
-    Some(percentage(fraction).unwrap_or_else(|| fraction.to_owned()))
+    Some(percentage(fraction).map_or_else(|| fraction.to_text(), Text::verbatim))
 }
 
 /// Writes a fraction like `501/1000` as `50.1 %`. Returns `None` unless its denominator is 100, 1000 and so on.

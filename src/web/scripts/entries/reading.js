@@ -4,5 +4,6 @@
 import '../reading.js';
 import '../following.js';
 import '../countdown.js';
+import '../languages.js';
 import '../printing.js';
 import '../sharing.js';
