@@ -19,6 +19,18 @@ pub enum Check {
     Unproven(String),
 }
 
+impl Check {
+    /// Returns the check of one of several files or bundles, with that part's name, or `None` if it holds.
+    #[must_use]
+    pub fn within(self, part: &str) -> Option<Self> {
+        match self {
+            Self::Holds(_) => None,
+            Self::Fails(check) => Some(Self::Fails(format!("{part}: {check}"))),
+            Self::Unproven(fact) => Some(Self::Unproven(format!("{part}: {fact}"))),
+        }
+    }
+}
+
 /// Receives each check as soon as it is made.
 pub trait CheckReporter {
     /// Takes the next check.
@@ -32,6 +44,18 @@ impl CheckReporter for Vec<Check> {
     fn add(&mut self, check: Check) -> Result<(), ReceiverStopped> {
         self.push(check);
         Ok(())
+    }
+}
+
+struct PartReporter<'r> {
+    part: &'r str,
+    whole: &'r mut dyn CheckReporter,
+}
+
+impl CheckReporter for PartReporter<'_> {
+    fn add(&mut self, check: Check) -> Result<(), ReceiverStopped> {
+        let check = check.within(self.part);
+        check.map_or(Ok(()), |check| self.whole.add(check))
     }
 }
 
@@ -79,6 +103,12 @@ pub struct Checks<'r>(&'r mut dyn CheckReporter);
 impl<'r> Checks<'r> {
     pub fn new(report: &'r mut dyn CheckReporter) -> Self {
         Self(report)
+    }
+
+    /// Makes the checks of one part of a file, and reports them as [`Check::within`] does.
+    pub(crate) fn within<T>(&mut self, part: &str, make: impl FnOnce(&mut Checks<'_>) -> T) -> T {
+        let whole = &mut *self.0;
+        make(&mut Checks(&mut PartReporter { part, whole }))
     }
 
     /// Reports a successful check.

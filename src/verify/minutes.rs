@@ -51,16 +51,20 @@ impl ProvenMinutes {
             newest_draft(&log).map_err(|fault| checks.fails("minutes", fault))?;
         let meeting = &log.replay.meeting;
         let mut proven = BTreeMap::new();
-        for bundle in bundles {
-            let file = BundleFile::open(checks, Cursor::new(bundle.get().to_owned()))?;
-            file.genesis(checks, Pin::Genesis(genesis))?;
-            let bundle = file.recount(checks, genesis, foundings.to_vec())?;
-            bundle.check_log(checks)?;
-            if let Some(twice) = proven.insert(bundle.decision().statement.proposal, bundle) {
-                return Err(checks.fails(
-                    "votes",
-                    MinutesFault::OtherBundle(twice.decision().statement.proposal),
-                ));
+        for (number, bundle) in (1_u32..).zip(bundles) {
+            let part = format!("bundle {number}");
+            let bundle = checks.within(&part, |checks| {
+                let file = BundleFile::open(checks, Cursor::new(bundle.get().to_owned()))?;
+                file.genesis(checks, Pin::Genesis(genesis))?;
+                let bundle = file.recount(checks, genesis, foundings.to_vec())?;
+                bundle.check_log(checks).map(|()| bundle)
+            })?;
+            let no = bundle.decision().statement.proposal;
+            checks.holds(format_args!(
+                "{part}: the signed ballots of {no} give its certified result"
+            ))?;
+            if proven.insert(no, bundle).is_some() {
+                return Err(checks.fails("votes", MinutesFault::OtherBundle(no)));
             }
         }
         check_rules(

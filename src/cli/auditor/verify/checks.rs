@@ -54,15 +54,15 @@ struct VerificationJson<'v, T> {
 
 impl CheckReporter for PrintedChecks<'_> {
     fn add(&mut self, check: Check) -> Result<(), ReceiverStopped> {
-        let (mark, check) = match check {
-            Check::Holds(check) => (Some(true), check),
-            Check::Fails(check) => (Some(false), check),
-            Check::Unproven(fact) => (None, fact),
-        };
         let check = match &self.within {
-            Some(_) if mark == Some(true) => return Ok(()),
-            Some(file) => plain(&format!("{file}: {check}")),
-            None => plain(&check),
+            Some(file) => check.within(file),
+            None => Some(check),
+        };
+        let (mark, check) = match check {
+            Some(Check::Holds(check)) => (Some(true), plain(&check)),
+            Some(Check::Fails(check)) => (Some(false), plain(&check)),
+            Some(Check::Unproven(fact)) => (None, plain(&fact)),
+            None => return Ok(()),
         };
         if self.audience == Audience::People {
             let mark = mark.map_or("-   ", |holds| self.console.mark(holds));
