@@ -1,5 +1,6 @@
-//! A leader can drop neither the last ballot of a vote in a meeting nor a departure.
+//! A meeting goes on while its leader lies or dies, and while its committee changes.
 
+use std::fs;
 use std::time::Duration;
 
 use aegis_crypto::claims::{CommandClaims, OrderClaims};
@@ -195,4 +196,36 @@ fn a_leader_that_drops_a_departure_is_replaced_and_the_departure_counts() {
         |it| it["present"] == AGENTS - 1,
     );
     assert_ne!(cluster.leader(), 1);
+}
+
+#[test]
+fn the_minutes_verify_although_the_committee_changes_during_a_vote() {
+    let mut cluster = begun(Cluster::with_committee());
+    let (terms, meeting) = tied_vote(&mut cluster);
+    cluster.rotate_key(2, 3);
+    cluster.vote(2, &terms, 3, "for").is(201);
+    call_last(&mut cluster, &meeting, 1);
+    cluster.certificate(2, MOTION);
+    let ending = json!({"meeting": meeting});
+    act(&mut cluster, CHAIR, ("end_meeting", "end"), ending);
+    let draft = json!({"meeting": meeting, "salt": Digest::ZERO, "notes": null});
+    act(&mut cluster, CHAIR, ("draft_minutes", "drafts"), draft);
+    let path = format!("/meetings/{}", meeting.as_str().unwrap());
+    let digest = cluster.get(2, &path).is(200)["minutes"]["digest"].take();
+    for officer in [CHAIR, 2] {
+        let signed = json!({"meeting": meeting, "digest": digest});
+        act(
+            &mut cluster,
+            officer,
+            ("sign_minutes", "signatures"),
+            signed,
+        );
+    }
+    let file = cluster.get(2, &format!("{path}/bundle")).text;
+    fs::write(cluster.world.path("minutes.json"), file).unwrap();
+    let said = cluster.cli_ok("verify --genesis c/genesis.json --minutes minutes.json");
+    assert!(
+        said.contains("Motion") && said.contains("approved"),
+        "{said}"
+    );
 }

@@ -3,7 +3,7 @@
 use aegis_ledger::MeetingFault::*;
 use aegis_ledger::*;
 use aegis_testkit::room::*;
-use aegis_testkit::{ADMINISTRATOR, agent};
+use aegis_testkit::{ADMINISTRATOR, agent, spending};
 use serde_json::{Value, json};
 
 use super::{assert_is, refuses, running, settings};
@@ -80,6 +80,29 @@ fn an_amendment_of_a_higher_category_lacks_the_notice() {
         json!({"category": "significant", "metadata": {"aegis": {"amends": motion.to_string()}}});
     let amendment = room.submit(4, "More", &higher).unwrap();
     assert!(!room.record().is_noticed(amendment));
+}
+
+#[test]
+fn an_amended_motion_adds_nothing_to_the_sum_of_the_chair() {
+    let mut room = Room::planned(20, &json!({}));
+    let tiers = spending(&json!({"window_s": 30 * 86_400}));
+    room.world
+        .act(Principal::Administrator, tiers.into())
+        .unwrap();
+    let costing = |amount: u64, aegis: Value| json!({"content": {"amount": amount}, "metadata": {"aegis": aegis}});
+    let [own, motion] = [(CHAIR, "Own"), (4, "Motion")]
+        .map(|(by, title)| room.submit(by, title, &costing(900, json!({}))).unwrap());
+    room.begin(1..=5);
+    room.decide(own, &["for"]);
+    let mut links = json!({"amends": motion.to_string()});
+    let amendment = room
+        .submit(5, "Less", &costing(800, links.clone()))
+        .unwrap();
+    room.decide(amendment, &["for"]);
+    links["amendment"] = json!(amendment.to_string());
+    let copy = room.submit(CHAIR, "Less", &costing(800, links)).unwrap();
+    room.world.certify_waiting();
+    assert_eq!(room.decide(copy, &["for"]), Outcome::Approved);
 }
 
 #[test]

@@ -8,6 +8,7 @@ use aegis_testkit::*;
 use serde_json::json;
 
 use super::{assert_is, refuses, running, settings};
+use crate::foundings::{claims, found, sign};
 use crate::seats::{SeatWorld as _, Seats};
 
 fn last_call(room: &Room, no: ProposalNo) -> Option<LastCall> {
@@ -277,12 +278,24 @@ fn a_restore_cancels_the_open_vote() {
 }
 
 #[test]
-fn proxies_count_for_nothing_in_a_secret_vote() {
-    let mut room = Room::planned_in(
-        World::with_committee_at(Level::LATEST, 4).and_agents(9),
-        9,
-        &json!({"quorum_members": 5}),
-    );
+fn the_first_committee_cancels_the_open_vote_and_certifies_later_ones() {
+    let mut room = Room::planned_in(World::at(Level::LATEST).and_agents(3), 3, &json!({}));
+    let no = room.submit(CHAIR, "Motion", &json!({})).unwrap();
+    room.begin(1..=3);
+    room.open(no);
+    room.cast(no, &["for"]);
+    let statement = sign(&claims(&room.world), ADMINISTRATOR);
+    found(&mut room.world, vec![statement]).unwrap();
+    assert_eq!(room.world.status(no), Status::Cancelled);
+    let later = room.world.propose();
+    room.world.approve(later, 1..=3);
+    room.world.certify_waiting();
+    assert!(room.world.view(later).record.is_certified());
+}
+
+/// Returns a meeting with a quorum of five, whose notice will name a secret vote.
+fn with_secret_vote() -> (Room, Seats, ProposalNo) {
+    let mut room = Room::planned(9, &json!({"quorum_members": 5}));
     room.world
         .act(Principal::Administrator, acts::AllowSecretVotes {}.into())
         .unwrap();
@@ -291,6 +304,31 @@ fn proxies_count_for_nothing_in_a_secret_vote() {
     let no = room
         .submit(CHAIR, "Motion", &settings(&json!({"results": "secret"})))
         .unwrap();
+    (room, seats, no)
+}
+
+#[test]
+fn a_vote_in_the_minutes_is_not_resumed() {
+    let (mut room, _, proposal) = with_secret_vote();
+    room.begin(1..=5);
+    room.open(proposal);
+    for voter in 1..=5 {
+        room.world.cast_secret(voter, proposal, &["for"]).unwrap();
+    }
+    assert_eq!(room.close(proposal), Outcome::Sealed);
+    room.world.tick_at(room.world.now + 86_400_001);
+    let resume = |mut room: Room| {
+        room.world
+            .act(Principal::Administrator, acts::Resume { proposal }.into())
+    };
+    resume(room.again()).unwrap();
+    room.draft("The seats have not decrypted it.");
+    assert_is(&resume(room).unwrap_err(), &Over);
+}
+
+#[test]
+fn proxies_count_for_nothing_in_a_secret_vote() {
+    let (mut room, mut seats, no) = with_secret_vote();
     room.begin(1..=4);
     room.give_proxy(8, 1);
     room.give_proxy(9, 1);
