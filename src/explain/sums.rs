@@ -1,4 +1,4 @@
-//! Reads sums of money as people type them.
+//! Reads numbers and sums of money as people type them.
 
 /// The currencies that are recognised next to a number, besides the one that the author names. A longer name comes
 /// before one that it contains.
@@ -81,10 +81,20 @@ fn digit(char: char) -> Option<u32> {
     values.find(|value| *value < 10)
 }
 
+/// Replaces the digits, the decimal point and the percent sign that other keyboards type.
+#[must_use]
+pub fn with_latin_digits(typed: &str) -> String {
+    let latin = |char| match char {
+        '٫' => Some('.'),
+        '٪' | '％' => Some('%'),
+        _ => char::from_digit(digit(char)?, 10),
+    };
+    typed.chars().map(|it| latin(it).unwrap_or(it)).collect()
+}
+
 /// Reads a whole number above zero. Its digits may be grouped, and it may have decimals that are zero.
 fn amount(typed: &str) -> Option<u64> {
-    let plain = |char| digit(char).and_then(|value| char::from_digit(value, 10));
-    let text: String = typed.chars().map(|it| plain(it).unwrap_or(it)).collect();
+    let text = with_latin_digits(typed);
     let decimals = [",00", ".00", ",0", ".0"];
     let whole = decimals.iter().find_map(|zeros| text.strip_suffix(zeros));
     let text = whole.unwrap_or(&text);

@@ -46,6 +46,14 @@ function enableLocalTime(local) {
 }
 
 /**
+ * Reads a number with the digits that explain/sums.rs accepts.
+ * @param {unknown} typed
+ */
+const numberIn = (typed) => Number(`${typed}`.replace(/[\u0660-\u0669\u06f0-\u06f9\u0966-\u096f\uff10-\uff19]/g, (digit) => (
+  `${Math.min(...[0x660, 0x6f0, 0x966, 0xff10].map((zero) => digit.charCodeAt(0) - zero).filter((value) => value >= 0))}`
+)));
+
+/**
  * Sends the offsets of the browser's time zone with a vote that repeats.
  * @param {HTMLFormElement} form
  */
@@ -53,7 +61,7 @@ function sendTimeZone(form) {
   const field = /** @type {HTMLInputElement | null} */ (form.querySelector('[name=time-zone]'));
   const typed = Object.fromEntries(new FormData(form));
   if (field && typed.every) {
-    const repeats = { every: { [`${typed.unit}`]: Number(typed.every) }, times: Number(typed.times), until: typed['until-instant'] };
+    const repeats = { every: { [`${typed.unit}`]: numberIn(typed.every) }, times: numberIn(typed.times), until: typed['until-instant'] };
     const opens = typed.start === 'later' && typed['opens-instant'];
     field.value = JSON.stringify(zoneOffsets(Intl.DateTimeFormat().resolvedOptions().timeZone, { opens_at: opens || undefined, repeats }));
     field.disabled = false;

@@ -87,14 +87,14 @@ fn is_checking(request: &BrowserRequest<'_>) -> bool {
 }
 
 fn number(fields: &ProposalFields, name: &str, error: Text) -> Result<u32, Text> {
-    match fields.get(name) {
+    match fields.number(name).as_str() {
         "" => Ok(0),
         typed => typed.parse().map_err(|_| error),
     }
 }
 
 fn typed_rules(fields: &ProposalFields) -> Result<(MeetingRules, u32), Text> {
-    let quorum_share = match fields.get("share") {
+    let quorum_share = match fields.number("share").as_str() {
         "" | "0" => Ratio::per_mille(0),
         typed => typed_ratio(typed).ok_or(t!("meeting-write-share-members"))?,
     };

@@ -80,7 +80,7 @@ pub(super) async fn page(
         true => Electors::count(api, shell, fields).await?,
         false => None,
     };
-    if let Some(people) = quorum::people_in(fields.get("quorum")) {
+    if let Some(people) = quorum::people_in(&fields.number("quorum")) {
         match quorum::share_of(people, electors) {
             Ok(share) => draft.quorum = Some(share),
             Err(error) => return Ok(Err(error)),

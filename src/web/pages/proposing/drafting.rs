@@ -65,15 +65,15 @@ impl<'f> Drafter<'f> {
         self.errors.push(FieldError { field, text });
     }
 
-    /// Parses a field unless it is empty.
+    /// Parses a field with a number, unless it is empty.
     fn optional<T>(
         &mut self,
         field: &'static str,
         parse: impl FnOnce(&str) -> Option<T>,
         error: Text,
     ) -> Option<T> {
-        let typed = Some(self.fields.get(field)).filter(|typed| !typed.is_empty())?;
-        let value = parse(typed);
+        let typed = Some(self.fields.number(field)).filter(|typed| !typed.is_empty())?;
+        let value = parse(&typed);
         if value.is_none() {
             self.refuse(field, error);
         }
@@ -348,7 +348,7 @@ impl<'f> Drafter<'f> {
             let error = t!("propose-vote-between-options");
             self.refuse("category", error);
         }
-        if people_in(self.fields.get("quorum")).is_none() {
+        if people_in(&self.fields.number("quorum")).is_none() {
             let error = t!("propose-write-how-many-must");
             self.draft.quorum = self.optional("quorum", share, error);
         }
@@ -548,6 +548,13 @@ mod tests {
         ] {
             assert_eq!(share(typed), Some(expected), "{typed}");
         }
+    }
+
+    #[test]
+    fn numbers_can_have_arabic_digits() {
+        let latin = "title=Tea&quorum=50%25&threshold=66.7&rounds=2&every=2&unit=weeks&times=10";
+        let arabic = "title=Tea&quorum=٥٠٪&threshold=٦٦٫٧&rounds=٢&every=۲&unit=weeks&times=١٠";
+        assert_eq!(drafted(arabic).unwrap(), drafted(latin).unwrap());
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! The fields of the form for a proposal, as they were typed.
 
 use aegis_answers::proposals::DraftSettings;
+use aegis_explain::sums::with_latin_digits;
 use aegis_explain::{ProblemReason, refusal_sentence};
 use aegis_language::{Text, t};
 use aegis_ledger::{Refusal, TieRule, ZoneOffsets};
@@ -56,6 +57,11 @@ impl ProposalFields {
             }
         }
         fields
+    }
+
+    /// Returns a field in which people type a number.
+    pub(in crate::pages) fn number(&self, name: &str) -> String {
+        with_latin_digits(self.get(name))
     }
 
     pub(super) fn add(&mut self, name: &str, value: impl ToString) {
