@@ -35,7 +35,7 @@ SYLLABLES = ["ka", "lo", "mer", "ni", "os", "pa", "ru", "sen", "ti", "vo"]
 
 
 class Space:
-    """A space with members and two votes, as its owner sees it."""
+    """A private space with members, as its owner sees it."""
 
     def __init__(self, cluster: Cluster, size: int) -> None:
         self.url, self.random = cluster.urls[0], random.Random(size)
@@ -47,13 +47,18 @@ class Space:
             self.register(min(BATCH_MAX, size - first))
         self.owner, self.member = list(self.keys)[:2]
         self.post(f"/agents/{self.owner}/role", {"role": "owner"})
-        genesis, key = (cluster.data / "genesis.json").read_text(), self.keys[self.owner]
-        self.client = Client(self.url, self.owner, key, genesis=genesis, token=self.token, timeout_s=300)
-        self.decided, self.open = self.vote(size), self.vote(size // 2)
-        wait_for("the result", lambda: self.client.get(f"/proposals/{self.decided}")["status"] != "voting")
+        self.genesis, key = (cluster.data / "genesis.json").read_text(), self.keys[self.owner]
+        self.client = Client(self.url, self.owner, key, genesis=self.genesis, token=self.token, timeout_s=300)
+        self.cookie = self.cookie_of(self.owner, self.url)
+
+    def cookie_of(self, agent: str, origin: str) -> str:
         now = int(time.time())
-        claims = {"aud": sha256(genesis), "sub": self.owner, "iat": now, "exp": now + 3600, "origin": self.url}
-        self.cookie = f"aegis-read={key.sign('aegis-read+jws', claims)}"
+        claims = {"aud": sha256(self.genesis), "sub": agent, "iat": now, "exp": now + 3600, "origin": origin}
+        return f"aegis-read={self.keys[agent].sign('aegis-read+jws', claims)}"
+
+    def hold_votes(self) -> None:
+        self.decided, self.open = self.vote(len(self.keys)), self.vote(len(self.keys) // 2)
+        wait_for("the result", lambda: self.client.get(f"/proposals/{self.decided}")["status"] != "voting")
 
     def request(self, path: str, body: str | None, headers: dict[str, str]) -> bytes:
         self.connection.request("POST" if body else "GET", path, body, headers)
@@ -145,6 +150,7 @@ def main() -> None:
             cluster = Cluster(folder, args.binary, PORT + 10 * number, ["--nodes", "1"])
             stack.callback(cluster.stop)
             spaces.append(Space(cluster, size))
+            spaces[-1].hold_votes()
             cluster.rest()
         for space in spaces:
             # The node may have closed the idle connection. The next request opens another one.
