@@ -277,25 +277,58 @@ fn a_restore_cancels_the_open_vote() {
     room.open(again);
 }
 
-#[test]
-fn the_first_committee_cancels_the_open_vote_and_certifies_later_ones() {
-    let mut room = Room::planned_in(World::at(Level::LATEST).and_agents(3), 3, &json!({}));
+/// Opens a vote, in which five members each sign two different ballots with one `seq`.
+fn equivocate(room: &mut Room) -> ProposalNo {
     let no = room.submit(CHAIR, "Motion", &json!({})).unwrap();
-    room.begin(1..=3);
+    room.begin(1..=5);
     room.open(no);
-    room.cast(no, &["for"]);
-    let statement = sign(&claims(&room.world), ADMINISTRATOR);
-    found(&mut room.world, vec![statement]).unwrap();
-    assert_eq!(room.world.status(no), Status::Cancelled);
-    let later = room.world.propose();
-    room.world.approve(later, 1..=3);
-    room.world.certify_waiting();
-    assert!(room.world.view(later).record.is_certified());
+    room.world = room.world.again().and_equal_seqs();
+    for voter in 1..=5 {
+        room.world.cast(voter, no, Choice::For).unwrap();
+        room.world.cast(voter, no, Choice::Against).unwrap_err();
+    }
+    no
 }
 
-/// Returns a meeting with a quorum of five, whose notice will name a secret vote.
-fn with_secret_vote() -> (Room, Seats, ProposalNo) {
-    let mut room = Room::planned(9, &json!({"quorum_members": 5}));
+#[test]
+fn the_first_committee_cancels_an_open_or_halted_vote_and_certifies_later_ones() {
+    let mut open = Room::planned_in(World::at(Level::LATEST).and_agents(5), 5, &json!({}));
+    let no = equivocate(&mut open);
+    let mut halted = open.again();
+    halted.world.end_last_call(no);
+    assert_eq!(halted.world.status(no), Status::Halted);
+    for mut world in [open.world, halted.world] {
+        let statement = sign(&claims(&world), ADMINISTRATOR);
+        found(&mut world, vec![statement]).unwrap();
+        assert_eq!(world.status(no), Status::Cancelled);
+        let later = world.propose();
+        world.approve(later, 1..=5);
+        world.certify_waiting();
+        assert!(world.view(later).record.is_certified());
+    }
+}
+
+#[test]
+fn a_halted_vote_in_the_minutes_is_not_resumed() {
+    let mut room = Room::planned(5, &json!({}));
+    let proposal = equivocate(&mut room);
+    assert_eq!(room.close(proposal), Outcome::Halted);
+    let resume = |mut room: Room| {
+        room.world
+            .act(Principal::Administrator, acts::Resume { proposal }.into())
+    };
+    resume(room.again()).unwrap();
+    room.draft("The vote was halted.");
+    assert_is(&resume(room).unwrap_err(), &Over);
+}
+
+#[test]
+fn proxies_count_for_nothing_in_a_secret_vote() {
+    let mut room = Room::planned_in(
+        World::with_committee_at(Level::LATEST, 4).and_agents(9),
+        9,
+        &json!({"quorum_members": 5}),
+    );
     room.world
         .act(Principal::Administrator, acts::AllowSecretVotes {}.into())
         .unwrap();
@@ -304,31 +337,6 @@ fn with_secret_vote() -> (Room, Seats, ProposalNo) {
     let no = room
         .submit(CHAIR, "Motion", &settings(&json!({"results": "secret"})))
         .unwrap();
-    (room, seats, no)
-}
-
-#[test]
-fn a_vote_in_the_minutes_is_not_resumed() {
-    let (mut room, _, proposal) = with_secret_vote();
-    room.begin(1..=5);
-    room.open(proposal);
-    for voter in 1..=5 {
-        room.world.cast_secret(voter, proposal, &["for"]).unwrap();
-    }
-    assert_eq!(room.close(proposal), Outcome::Sealed);
-    room.world.tick_at(room.world.now + 86_400_001);
-    let resume = |mut room: Room| {
-        room.world
-            .act(Principal::Administrator, acts::Resume { proposal }.into())
-    };
-    resume(room.again()).unwrap();
-    room.draft("The seats have not decrypted it.");
-    assert_is(&resume(room).unwrap_err(), &Over);
-}
-
-#[test]
-fn proxies_count_for_nothing_in_a_secret_vote() {
-    let (mut room, mut seats, no) = with_secret_vote();
     room.begin(1..=4);
     room.give_proxy(8, 1);
     room.give_proxy(9, 1);
