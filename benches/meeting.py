@@ -150,7 +150,7 @@ def main() -> None:
         ended = datetime.datetime.fromisoformat(state()["vote"]["last_call_ends"]).timestamp()
         moments = zip(*(run.result() for run in runs))
         computed = cluster.computed() - computed
-    steps = [("signed in, from the start", began), ("shows the vote, from its opening", opened),
+    steps = [("is signed in, from the start", began), ("shows the vote, from its opening", opened),
              ("has voted, from the opening", opened), ("shows the result, from the end of the last call", ended)]
     table(["a phone", "median, s", "last, s"], [
         [name, f"{statistics.median(times) - since:.1f}", f"{max(times) - since:.1f}"]
