@@ -495,7 +495,7 @@ fn common_providers_work_and_only_permitted_people_can_join() {
         let (page, status) = log_in(&registrar);
         assert_eq!(status, "403", "{kind}: {page}");
         assert!(
-            page.contains("Your account is &lt;locked&gt;"),
+            page.contains("Your account is &#60;locked&#62;"),
             "{kind}: {page}"
         );
     }

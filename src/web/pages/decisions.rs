@@ -26,6 +26,8 @@ struct DecisionsPage {
     minutes: String,
     /// The address of the page with the reports on decisions.
     outcomes: String,
+    /// The address of the list of meetings.
+    meetings: String,
     proposals: Vec<ProposalRow>,
     /// The text in the search box.
     query: &'static str,
@@ -83,6 +85,7 @@ pub(super) async fn page(
         ],
         minutes: link("/minutes", &[("space", space.as_deref())]),
         outcomes: link("/outcomes", &[("space", space.as_deref())]),
+        meetings: link("/meetings", &[("space", shell.visited_space())]),
         proposals: ProposalRow::read_all(api, found.proposals).await?,
         live: Live::every(SELDOM),
         query: "",
