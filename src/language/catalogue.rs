@@ -8,12 +8,14 @@ use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 
 use crate::pattern::{Pattern, Signature};
 use crate::pseudo;
-use crate::writer::{NUMBER_START, VALUE_END};
 
 /// The tag and the text of each catalogue. English is the first.
 pub(crate) const SOURCES: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/catalogues.rs"));
 /// The beginning of a catalogue that no speaker has reviewed.
 pub(crate) const MODEL_MARK: &str = "### Translated by a language model.";
+/// In a formatted message, the digits of a number stand between these characters for private use.
+pub(crate) const NUMBER_START: char = '\u{e001}';
+pub(crate) const VALUE_END: char = '\u{e002}';
 
 pub(crate) type Bundle = FluentBundle<FluentResource>;
 

@@ -7,7 +7,6 @@ use aegis_ledger::{AgentId, Name, ProposalNo};
 use serde::{Serialize, Serializer};
 
 use crate::catalogue::Language;
-use crate::writer::Writer;
 
 /// Words for people. A template writes them as HTML in the language of its page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -164,12 +163,6 @@ impl Text {
             Node::Verbatim(text) | Node::Untranslated(text) => text.is_empty(),
             node => *node == Node::Empty,
         }
-    }
-
-    /// Writes the text without markup, as for a mail.
-    #[must_use]
-    pub fn in_language(&self, language: Language) -> String {
-        Writer::plain(language).finish(self)
     }
 }
 

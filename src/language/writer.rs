@@ -6,16 +6,22 @@
 use askama::filters::{Escaper as _, Html};
 use fluent_bundle::{FluentArgs, FluentValue};
 
-use crate::catalogue::Language;
+use crate::catalogue::{Language, NUMBER_START, VALUE_END};
 use crate::text::{Element, Message, Node, Style, Text};
 
-/// The index of an argument, or the digits of a number, stand between one of these characters for private use and the end.
+/// The index of an argument stands between this character for private use and [`VALUE_END`].
 const ARGUMENT_START: char = '\u{e000}';
-pub(crate) const NUMBER_START: char = '\u{e001}';
-pub(crate) const VALUE_END: char = '\u{e002}';
 /// Fluent keeps a number as `f64`, and panics if its digits do not fit into `u64`.
 const EXACT_DIGITS_MAX: usize = 15;
 const SENTENCE_ENDS: [char; 5] = ['.', '!', '?', '؟', '。'];
+
+impl Text {
+    /// Writes the text without markup, as for a mail.
+    #[must_use]
+    pub fn in_language(&self, language: Language) -> String {
+        Writer::plain(language).finish(self)
+    }
+}
 
 pub(crate) struct Writer {
     language: Language,
@@ -31,7 +37,7 @@ pub(crate) struct Writer {
 }
 
 impl Writer {
-    pub(crate) const fn plain(language: Language) -> Self {
+    const fn plain(language: Language) -> Self {
         Self {
             language,
             written: String::new(),
