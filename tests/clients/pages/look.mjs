@@ -36,6 +36,8 @@ const space = await createSpace();
 const [{ page: owner }, { page: member }, stranger] = await Promise.all([
   addMember(space, 'Ayşe Öztürk', { role: 'owner' }), addMember(space, '王芳'), openWindow(),
 ]);
+// A page that refreshes itself would get the new style, which the policy that it was loaded with does not allow.
+await member.goto('about:blank');
 const approved = await colourOf(owner, '--teal');
 
 await owner.goto(`${site}/members`);

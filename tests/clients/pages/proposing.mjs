@@ -21,7 +21,11 @@ const press = async (name, on = page) => {
 };
 const check = () => press('Check before you open it');
 const field = (label) => page.getByLabel(label, { exact: true });
-const checked = () => page.getByText('nobody can change it').waitFor();
+async function checked() {
+  await page.getByText('nobody can change it').waitFor();
+  // The page's script changes the history while it loads, which could cancel a step back.
+  await page.waitForLoadState();
+}
 const returnToForm = async () => {
   await press('Change it');
   await field('Title').waitFor();
