@@ -287,10 +287,19 @@ async fn a_node_without_space_for_its_cleaning_raises_an_alarm_and_waits() {
     cluster.cli_ok(&["proposals", "cancel", "prop_1"]);
     cluster.cli_ok(&["act", "erase-proposal", "prop_1"]);
     let filler = disk.fill_but(12);
+    // While RocksDB rewrites a file, the free space can be below the floor for a moment.
+    let write = async || {
+        let document = json!({"title": "T", "description": "", "type": "decision", "content": {}});
+        eventually("a write is accepted", async || {
+            let (status, _) = cluster.post(1, "/proposals", &document).await;
+            status.is_success().then_some(())
+        })
+        .await;
+    };
     clock.set("+8d");
     eventually("the order is carried out", async || {
         // The leader's timer does not notice that the clock was set, but each entry carries out a part of the order.
-        cluster.register(1, 1).await;
+        write().await;
         let (_, receipt) = cluster.get(1, "/erasures/erasure_1").await;
         (receipt["status"] == "done").then_some(())
     })
@@ -305,7 +314,7 @@ async fn a_node_without_space_for_its_cleaning_raises_an_alarm_and_waits() {
         .await;
     };
     alarms_are(json!(["no_space_for_cleaning"])).await;
-    cluster.register(1, 2).await;
+    write().await;
 
     drop(filler);
     alarms_are(json!([])).await;
