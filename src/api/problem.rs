@@ -424,22 +424,25 @@ impl From<SubmitError> for Problem {
                 "too many writes are waiting; send this one again after a pause",
                 retry_after,
             ),
-            SubmitError::NoLeader { retry_after } => Self::no_leader("no leader accepted the write, and nothing was written; send it again",
+            SubmitError::NoLeader { retry_after } => Self::no_leader(
+                "no leader accepted the write, and nothing was written; send it again",
                 retry_after,
             ),
             SubmitError::Leaderless {
                 detail,
                 retry_after,
-            } => Self::no_leader(format!("no leader accepted the write, and nothing was written. {detail}"),
+            } => Self::no_leader(
+                format!("no leader accepted the write, and nothing was written. {detail}"),
                 retry_after,
             ),
             SubmitError::Forked => Self::no_leader(error.to_string(), FORK_RETRY),
-SubmitError::Unknown => Self::new(
+            SubmitError::Unknown => Self::new(
                 StatusCode::GATEWAY_TIMEOUT,
                 "outcome_unknown",
                 "the write may or may not have happened; to find out, send the same signed bytes, or use the \
                  same Idempotency-Key again: the write is never done twice",
-).with_reason(ProblemReason::outcome_unknown()),
+            )
+            .with_reason(ProblemReason::outcome_unknown()),
             SubmitError::LowSpace { .. } => Self::new(
                 StatusCode::INSUFFICIENT_STORAGE,
                 "low_space",
@@ -451,7 +454,8 @@ SubmitError::Unknown => Self::new(
                 detail: "no leader has accepted the ballot yet, but it may still count, since validators \
                          keep it; to find out, send the same signed bytes again"
                     .into(),
-                ..Self::from(*error).with_reason(ProblemReason::ballot_held()) },
+                ..Self::from(*error).with_reason(ProblemReason::ballot_held())
+            },
         }
     }
 }

@@ -13,7 +13,7 @@ pub struct ClusterHealth {
     pub headline: Text,
     /// Which voting nodes answer, and what the nodes on each side of a broken network can do.
     pub detail: Text,
-    /// The same for people who use no command line.
+    /// This is `detail` without the names of command-line options. Pages show it.
     pub detail_without_options: Text,
 }
 

@@ -291,7 +291,8 @@ async fn a_node_without_space_for_its_cleaning_raises_an_alarm_and_waits() {
     let write = async || {
         let document = json!({"title": "T", "description": "", "type": "decision", "content": {}});
         eventually("a write is accepted", async || {
-            let (status, _) = cluster.post(1, "/proposals", &document).await;
+            let (status, body) = cluster.post(1, "/proposals", &document).await;
+            assert!(status.is_success() || body["code"] == "low_space", "{body}");
             status.is_success().then_some(())
         })
         .await;

@@ -322,8 +322,8 @@ fn a_halted_vote_in_the_minutes_is_not_resumed() {
     assert_is(&resume(room).unwrap_err(), &Over);
 }
 
-#[test]
-fn proxies_count_for_nothing_in_a_secret_vote() {
+/// Returns a meeting with a quorum of five, whose notice will name a secret vote.
+fn with_secret_vote() -> (Room, Seats, ProposalNo) {
     let mut room = Room::planned_in(
         World::with_committee_at(Level::LATEST, 4).and_agents(9),
         9,
@@ -337,6 +337,34 @@ fn proxies_count_for_nothing_in_a_secret_vote() {
     let no = room
         .submit(CHAIR, "Motion", &settings(&json!({"results": "secret"})))
         .unwrap();
+    (room, seats, no)
+}
+
+#[test]
+fn resuming_cancels_a_vote_that_nobody_decrypts_so_the_minutes_can_be_drafted() {
+    let (mut room, _, proposal) = with_secret_vote();
+    room.begin(1..=5);
+    room.open(proposal);
+    for voter in 1..=5 {
+        room.world.cast_secret(voter, proposal, &["for"]).unwrap();
+    }
+    assert_eq!(room.close(proposal), Outcome::Sealed);
+    room.world.tick_at(room.world.now + 86_400_001);
+    let resume = acts::Resume { proposal }.into();
+    room.world.act(Principal::Administrator, resume).unwrap();
+    room.world.certify_waiting();
+    assert_eq!(room.world.status(proposal), Status::Cancelled);
+    let draft = acts::DraftMinutes {
+        meeting: room.id,
+        salt: aegis_crypto::Digest::ZERO,
+        notes: None,
+    };
+    room.act(SECRETARY, draft).unwrap();
+}
+
+#[test]
+fn proxies_count_for_nothing_in_a_secret_vote() {
+    let (mut room, mut seats, no) = with_secret_vote();
     room.begin(1..=4);
     room.give_proxy(8, 1);
     room.give_proxy(9, 1);
