@@ -5,11 +5,12 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import axe from 'axe-core';
 import { Key } from '../../../clients/js/signing.js';
 import { PseudoReader } from './pseudo.mjs';
 
-const { chromium } = createRequire(import.meta.url)('playwright-core');
+const require = createRequire(import.meta.url);
+const { chromium } = require('playwright-core');
+const AXE = readFileSync(require.resolve('axe-core/axe.min.js'), 'utf8');
 
 const PAGE_BYTES_MAX = 85_000;
 const PHONE = { width: 320, height: 640 };
@@ -17,10 +18,14 @@ const DESK = { width: 1280, height: 900 };
 // Pictures of all pages are saved in this folder, if it is set.
 const { PICTURES } = process.env;
 
-const executablePath = process.env.CHROMIUM ?? execFileSync('sh', ['-c', 'command -v chromium']).toString().trim();
+// The whole browser draws its own toolbars for each window, which takes longer than most pages.
+const FIND_CHROMIUM = 'command -v chromium-headless-shell || command -v chromium';
+const executablePath = process.env.CHROMIUM ?? execFileSync('sh', ['-c', FIND_CHROMIUM]).toString().trim();
 export const browser = await chromium.launch({
   executablePath,
-  args: ['--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync'],
+  args: [
+    '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync',
+  ],
 });
 
 const pseudoReader = new PseudoReader(browser, PHONE);
@@ -69,8 +74,8 @@ async function examineThemes(page, name) {
     if (PICTURES) await page.screenshot({ path: `${PICTURES}/${name}-${theme}.png`, fullPage: true });
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     if (wide > 0) faults.push(`${name} is ${wide} pixels too wide for a phone`);
-    await page.evaluate(axe.source);
-    const { violations } = await page.evaluate(() => globalThis.axe.run());
+    if (await page.evaluate(() => !globalThis.axe)) await page.evaluate(AXE);
+    const violations = await page.evaluate(async () => (await globalThis.axe.run({ resultTypes: ['violations'] })).violations);
     for (const { id, nodes } of violations) {
       faults.push(`${name}, ${theme}: ${id}: ${nodes.map((node) => node.html.slice(0, 200)).join(' ')}`);
     }
