@@ -89,6 +89,8 @@ mod tests {
     use super::*;
 
     fn numbering() -> Numbering {
+        // Another test may have installed it.
+        drop(rustls::crypto::aws_lc_rs::default_provider().install_default());
         let nodes = ["http://127.0.0.1:1".to_owned()];
         let client = Client::new(&nodes, None, None, Duration::ZERO).unwrap();
         Numbering::new(&client)
