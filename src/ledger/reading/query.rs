@@ -38,6 +38,7 @@ mod succession;
 mod timing;
 mod tree;
 
+use std::cmp::Reverse;
 use std::ops::ControlFlow;
 
 use aegis_crypto::{Digest, Hasher};
@@ -53,6 +54,7 @@ use crate::memory::state::conduct::ConductRecord;
 use crate::memory::state::erasures::{CleanedNodeRecord, ErasureRecord, RetentionRecord};
 use crate::memory::state::policies::Policies;
 use crate::rules::policy::Policy;
+use crate::secret::progress::waiting_secret_votes;
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder, last_number};
 use crate::tables::record::AgentRecord;
 use crate::tables::record::BallotRecord;
@@ -416,7 +418,7 @@ pub fn proposal_records(
     })
 }
 
-/// Finds active proposals through the table of open proposals, without reading old ones.
+/// Finds active proposals through the table of open proposals and the joint keys, without reading old ones.
 fn active_proposals(
     archive: &dyn Archive,
     filter: &ProposalFilter,
@@ -424,11 +426,24 @@ fn active_proposals(
     limit: usize,
 ) -> Result<Page<ProposalRecord, ProposalNo>, ArchiveError> {
     let rows = Rows::before(Table::Open, before.map(key::proposal));
-    rows.page(archive, limit, |row_key, _| {
+    let Page { mut items, next } = rows.page(archive, limit, |row_key, _| {
         let record = ProposalRecord::read(archive, row_key)?;
         let record = filter.keep(archive, record)?;
         Ok((ProposalNo(last_number(row_key, "proposal")?), record))
-    })
+    })?;
+    for no in waiting_secret_votes(archive)? {
+        if before.is_none_or(|before| no < before) && next.is_none_or(|next| next < no) {
+            let record = ProposalRecord::read(archive, &key::proposal(no))?;
+            items.extend(filter.keep(archive, record)?);
+        }
+    }
+    items.sort_by_key(|record| Reverse(record.no));
+    if items.len() <= limit {
+        return Ok(Page { items, next });
+    }
+    items.truncate(limit);
+    let next = items.last().map(|record| record.no);
+    Ok(Page { items, next })
 }
 
 pub fn ballot(archive: &dyn Archive, vote: VoteId) -> Result<Option<BallotRecord>, ArchiveError> {

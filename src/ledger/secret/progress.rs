@@ -11,6 +11,7 @@ use crate::tables::record::{
     ClosingRecord, CoreRecord, JointKeyRecord, KeyQueueRecord, KeyStage, PartialDecryptionsRecord,
     ProposalRecord, Record, RoundRecord, key,
 };
+use crate::tables::table::Table;
 use crate::types::ids::{LedgerTime, ProposalNo, SeatName};
 use crate::types::kinds::Outcome;
 
@@ -83,6 +84,19 @@ pub fn secret_progress(
 pub fn secret_votes(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
     let keys = joint_keys(archive)?;
     Ok(keys.iter().filter_map(JointKeyRecord::used_by).collect())
+}
+
+/// Returns the secret votes without a result that are not open: they wait for their decryption, or for a key with which
+/// they are repeated. A round that was cancelled to be repeated is among them once that is certified.
+pub(crate) fn waiting_secret_votes(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
+    let queue = KeyQueueRecord::read(archive, &[])?.unwrap_or_default();
+    let mut waiting: Vec<_> = queue.waiting.iter().map(|round| round.proposal).collect();
+    for no in secret_votes(archive)? {
+        if archive.get(Table::Open, &key::proposal(no))?.is_none() {
+            waiting.push(no);
+        }
+    }
+    Ok(waiting)
 }
 
 /// Returns the round that has waited longest for its decryption.

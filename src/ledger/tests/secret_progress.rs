@@ -91,6 +91,48 @@ fn a_restore_names_the_votes_that_it_repeats() {
     assert_eq!(progress(&world, plain), None);
 }
 
+/// Reads all pages of the proposals with the status `voting`.
+fn voting(world: &World, limit: usize) -> Vec<ProposalNo> {
+    let visible = Visible::new(Box::new(world.tables.clone()), ReadAccess::everything());
+    let filter = query::ProposalFilter {
+        statuses: vec![Status::Voting],
+        ..Default::default()
+    };
+    let (mut found, mut before) = (Vec::new(), None);
+    loop {
+        let page = query::proposal_records(&visible, &filter, before, limit).unwrap();
+        assert!(page.items.len() <= limit);
+        found.extend(page.items.iter().map(|record| record.no));
+        before = page.next;
+        if before.is_none() {
+            return found;
+        }
+    }
+}
+
+#[test]
+fn votes_that_wait_for_their_decryption_or_for_a_key_are_listed_as_voting() {
+    let (mut world, mut seats) = world_with(4, 5, standard(|policy| policy.vote_change = true));
+    let repeated = world.propose_secret(json!({})).unwrap();
+    let plain = world.propose();
+    let sealed = world.propose_secret(json!({})).unwrap();
+    let newest = world.propose();
+    vote(&mut world, repeated);
+    let closing = world.view(repeated).record.closed.unwrap().ordinal;
+    contest(&mut world, closing.0);
+    vote(&mut world, sealed);
+    let stage = |world: &World, no| progress(world, no).unwrap().0;
+    assert_eq!(stage(&world, repeated), SecretStage::Void);
+    assert!(matches!(stage(&world, sealed), SecretStage::Sealed(_)));
+    for limit in 1..=5 {
+        assert_eq!(voting(&world, limit), [newest, sealed, plain, repeated]);
+    }
+    world.recount_and_certify(sealed);
+    seats.work(&mut world);
+    world.tick_at(world.now);
+    assert_eq!(voting(&world, 10), [newest, plain, repeated]);
+}
+
 #[test]
 fn a_contested_vote_says_why_it_is_repeated() {
     let (mut world, _) = world_with(4, 5, standard(|policy| policy.vote_change = true));
