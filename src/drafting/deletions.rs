@@ -6,6 +6,8 @@
 //! d-7f3k9q2mx4ab deleted
 //! prop_17 deleted c-1xw8n4p6hd0r
 //! d-2mx4ab7f3k9q submitted prop_17 1801364400000
+//! d-2mx4ab7f3k9q cut 00000000000000a1-7:12+5
+//! shared-<digest of the name> deleted 00000000000000a1:3
 //! ```
 //!
 //! A submission is listed because an order to erase the proposal also deletes its draft.
@@ -15,8 +17,9 @@ use std::fmt;
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use aegis_drafts::{DraftState, NoteId};
-use aegis_ledger::ProposalNo;
+use aegis_crypto::Digest;
+use aegis_drafts::{DeletedPassage, DraftState, NoteId, SharedDeletion};
+use aegis_ledger::{Level, ProposalNo};
 use futures::stream::{self, Stream, StreamExt as _};
 
 use crate::error::DraftingError;
@@ -30,10 +33,15 @@ pub struct DeletionList {
     pub(crate) notes: BTreeMap<ObjectKey, BTreeSet<NoteId>>,
     /// The proposals of each draft, with the times of their submission. A draft has several if a restore has lost one.
     pub(crate) submissions: BTreeMap<ObjectKey, BTreeMap<ProposalNo, u64>>,
+    pub(crate) passages: BTreeMap<ObjectKey, BTreeSet<DeletedPassage>>,
+    /// The deletions of each shared object, by the digest of its key.
+    pub(crate) shared: BTreeMap<Digest, BTreeSet<SharedDeletion>>,
 }
 
 #[derive(Debug, thiserror::Error)]
-#[error("line {0} does not name a deleted draft or comment, or a submitted draft")]
+#[error(
+    "line {0} does not name a deleted draft, passage, comment or shared object, or a submitted draft"
+)]
 pub struct BadDeletionLine(usize);
 
 impl DeletionList {
@@ -47,8 +55,8 @@ impl DeletionList {
     pub fn add_folder(&mut self, dir: PathBuf) -> Result<(), DraftingError> {
         let mut objects = Objects::open(dir)?;
         objects.read_unread()?;
-        for key in listed_keys(&objects) {
-            let added = self.add_lines(&lines_of(&mut objects, &key)?);
+        for key in all_keys(&objects) {
+            let added = self.add_lines(&lines_of(&mut objects, &key, Level::LATEST)?);
             added.expect("the lines were just written");
         }
         Ok(())
@@ -59,6 +67,11 @@ impl DeletionList {
         let Some((name, rest)) = words.split_first() else {
             return Some(());
         };
+        if let (Some(digest), ["deleted", deletion]) = (name.strip_prefix("shared-"), rest) {
+            let deletions = self.shared.entry(digest.parse().ok()?).or_default();
+            deletions.insert(deletion.parse().ok()?);
+            return Some(());
+        }
         let draft = name.parse().map(ObjectKey::Draft);
         let key = draft
             .or_else(|_| name.parse().map(ObjectKey::Thread))
@@ -75,6 +88,10 @@ impl DeletionList {
                 let (proposal, at_ms) = (proposal.parse().ok()?, at_ms.parse().ok()?);
                 let proposals = self.submissions.entry(key).or_default();
                 proposals.insert(proposal, at_ms);
+            }
+            (ObjectKey::Draft(_), ["cut", passage]) => {
+                let passage = passage.parse().ok()?;
+                self.passages.entry(key).or_default().insert(passage);
             }
             _ => return None,
         }
@@ -97,31 +114,58 @@ impl fmt::Display for DeletionList {
                 writeln!(f, "{key} submitted {proposal} {at_ms}")?;
             }
         }
+        for (key, passages) in &self.passages {
+            for passage in passages {
+                writeln!(f, "{key} cut {passage}")?;
+            }
+        }
+        for (digest, deletions) in &self.shared {
+            for deletion in deletions {
+                writeln!(f, "shared-{digest} deleted {deletion}")?;
+            }
+        }
         Ok(())
     }
 }
 
+/// Joins two lists, also if they have lines that this version cannot read. Leaves out the passages of deleted drafts.
+#[must_use]
+pub fn merge_deletion_lists(a: &str, b: &str) -> String {
+    let lines: BTreeSet<_> = a.lines().chain(b.lines()).collect();
+    let is_needed = |line: &&&str| {
+        let draft = line.split_once(" cut ").map(|(draft, _)| draft);
+        draft.is_none_or(|draft| !lines.contains(&*format!("{draft} deleted")))
+    };
+    let needed = lines.iter().filter(is_needed);
+    needed.flat_map(|line| [*line, "\n"]).collect()
+}
+
 impl Drafting {
-    /// Streams the lines of this node's [`DeletionList`].
+    /// Streams the lines of this node's [`DeletionList`] that the releases of this level can read.
     pub async fn deletions(
         self: Arc<Self>,
+        level: Level,
     ) -> Result<impl Stream<Item = Result<String, DraftingError>> + Send, DraftingError> {
-        let keys = self.worker.read(|it| Ok(listed_keys(it))).await?;
+        let keys = self.worker.read(|it| Ok(all_keys(it))).await?;
         Ok(stream::iter(keys).then(move |key| {
             let worker = Arc::clone(&self.worker);
-            async move { worker.read(move |it| lines_of(it, &key)).await }
+            async move { worker.read(move |it| lines_of(it, &key, level)).await }
         }))
     }
 }
 
-/// Shared objects are left out, since users choose their names, and can use a name again after a deletion.
-fn listed_keys(objects: &Objects) -> Vec<ObjectKey> {
-    let is_listed = |key: &&ObjectKey| !matches!(key, ObjectKey::Shared(..));
-    objects.keys().filter(is_listed).cloned().collect()
+fn all_keys(objects: &Objects) -> Vec<ObjectKey> {
+    objects.keys().cloned().collect()
 }
 
-fn lines_of(objects: &mut Objects, key: &ObjectKey) -> Result<String, DraftingError> {
-    let crdt = objects.get(key)?;
+fn lines_of(objects: &mut Objects, key: &ObjectKey, level: Level) -> Result<String, DraftingError> {
+    let (crdt, lists_all) = (objects.get(key)?, level.lists_deleted_passages());
+    if let ObjectKey::Shared(..) = key {
+        let deletions = crdt.shared_deletions().filter(|_| lists_all);
+        return Ok(deletions
+            .map(|it| format!("{key} deleted {it}\n"))
+            .collect());
+    }
     if crdt.is_deleted() {
         return Ok(format!("{key} deleted\n"));
     }
@@ -129,5 +173,7 @@ fn lines_of(objects: &mut Objects, key: &ObjectKey) -> Result<String, DraftingEr
     let notes = notes.map(|note| format!("{key} deleted {note}\n"));
     let submission = DraftState::of(crdt).ok().and_then(|it| it.submission());
     let submission = submission.map(|it| format!("{key} submitted {} {}\n", it.proposal, it.at_ms));
-    Ok(notes.chain(submission).collect())
+    let passages = crdt.deleted_passages().filter(|_| lists_all);
+    let passages = passages.map(|passage| format!("{key} cut {passage}\n"));
+    Ok(notes.chain(submission).chain(passages).collect())
 }

@@ -33,7 +33,7 @@ mod worker;
 
 pub use backup::{BackupError, DraftsBackup};
 pub use cluster::{CallFailure, DraftCluster};
-pub use deletions::{BadDeletionLine, DeletionList};
+pub use deletions::{BadDeletionLine, DeletionList, merge_deletion_lists};
 pub use error::DraftingError;
 pub use key::ObjectKey;
 pub use objects::Objects;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
-use aegis_drafts::{Actor, Delta, DraftChange, DraftState, Writer};
+use aegis_drafts::{Actor, Crdt, Delta, DraftChange, DraftState, Writer};
 use aegis_ledger::{Archive, ArchiveError, ErasureNo, ErasureRecord, ProposalNo, query};
 
 use crate::backup::{BackupError, DraftsBackup};
@@ -91,14 +91,37 @@ impl<'a> DraftsRestore<'a> {
         }
         // Each object is written only after its deletions, so no deleted text reaches the disk.
         self.backup.each(|key, state| {
-            if is_kept(&key) {
+            if is_kept(&key) && !self.is_deleted_shared_object(&key, &state)? {
                 objects.commit(&key, &state)?;
+                self.delete_passages(&mut objects, &key)?;
                 self.delete_notes(&mut objects, &key)?;
                 self.link_to_proposal(&mut objects, &key)?;
             }
             Ok(save(&mut objects)?)
         })?;
         Ok(objects.live().count())
+    }
+
+    fn is_deleted_shared_object(
+        &self,
+        key: &ObjectKey,
+        state: &Delta,
+    ) -> Result<bool, BackupError> {
+        let Some(deletions) = self.deletions.shared.get(&key.digest()) else {
+            return Ok(false);
+        };
+        let mut crdt = Crdt::default();
+        crdt.merge(state).map_err(|_| BackupError::Damaged)?;
+        Ok(crdt.is_deleted_by(deletions))
+    }
+
+    fn delete_passages(&self, objects: &mut Objects, key: &ObjectKey) -> Result<(), DraftingError> {
+        let Some(passages) = self.deletions.passages.get(key) else {
+            return Ok(());
+        };
+        let writer = objects.writer();
+        let delta = objects.get(key)?.delete_passages(&writer, passages);
+        objects.commit(key, &delta)
     }
 
     fn delete_notes(&self, objects: &mut Objects, key: &ObjectKey) -> Result<(), DraftingError> {

@@ -22,6 +22,16 @@ impl ReplicaId {
     pub const fn new(random: [u8; 8]) -> Self {
         Self(random)
     }
+
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        Some(Self(u64::from_str_radix(text, 16).ok()?.to_be_bytes()))
+    }
+}
+
+impl fmt::Display for ReplicaId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:016x}", u64::from_be_bytes(self.0))
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -118,7 +128,7 @@ impl Version {
         let mut version = Self::default();
         for part in text.split('.').filter(|_| text != "0") {
             let (replica, counters) = part.split_once('-')?;
-            let replica = ReplicaId(u64::from_str_radix(replica, 16).ok()?.to_be_bytes());
+            let replica = ReplicaId::parse(replica)?;
             let mut counters = counters.split('_').map(|it| it.parse::<u64>().ok());
             let count = counters.next()??;
             if count > 0 {
@@ -151,8 +161,7 @@ impl fmt::Display for Version {
         let mut singles = self.singles.iter().peekable();
         for (index, replica) in replicas.into_iter().enumerate() {
             let separator = if index == 0 { "" } else { "." };
-            let (id, count) = (u64::from_be_bytes(replica.0), self.vector.count(replica));
-            write!(f, "{separator}{id:016x}-{count}")?;
+            write!(f, "{separator}{replica}-{}", self.vector.count(replica))?;
             while let Some(tag) = singles.next_if(|tag| tag.replica == replica) {
                 write!(f, "_{}", tag.counter)?;
             }

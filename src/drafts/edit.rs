@@ -55,7 +55,7 @@ impl TextEdit {
     }
 }
 
-fn encoded(value: &impl Serialize) -> Vec<u8> {
+pub(crate) fn encoded(value: &impl Serialize) -> Vec<u8> {
     postcard::to_stdvec(value).expect("an edit can be encoded")
 }
 

@@ -15,6 +15,7 @@
 mod clock;
 mod comments;
 mod crdt;
+mod deletions;
 mod diff;
 pub mod draft;
 mod edit;
@@ -33,6 +34,7 @@ mod views;
 pub use clock::{ReplicaId, Version, VersionVector};
 pub use comments::{Actor, NewComment};
 pub use crdt::{Crdt, Delta, MergeError, Merged, Writer};
+pub use deletions::{DeletedPassage, SharedDeletion};
 pub use draft::{DraftChange, DraftRole, DraftState, NewDraft};
 pub use edit::{TextChange, TextEdit};
 pub use entries::{DraftSubmission, KeptCopy, SharedKind, Texts};

@@ -7,12 +7,13 @@
 //! and its time follows from its base version. Two replicas that receive the same request therefore create the same
 //! characters. The edit then has two tags, and applies once.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::{Bound, Range};
 
 use serde::{Deserialize, Serialize};
 
 use crate::clock::{ReplicaId, Tag, Version, VersionVector};
+use crate::deletions::DeletedPassage;
 use crate::refusal::DraftRefusal;
 
 /// Stands for the content of a deleted character, in memory and in deltas.
@@ -241,6 +242,41 @@ impl Rga {
             }
             (tag, op)
         })
+    }
+
+    /// Lists the deleted characters under each tag of their edit, since another copy may know only one.
+    pub(crate) fn deleted_passages(&self) -> Vec<DeletedPassage> {
+        let mut passages = Vec::new();
+        for AppliedEdit { chars, tags, .. } in &self.edits {
+            let mut offset = 0;
+            for run in self.chars[chars.clone()].chunk_by(|a, b| a.is_live() == b.is_live()) {
+                let len = run.len();
+                if !run[0].is_live() {
+                    passages.extend(
+                        tags.iter()
+                            .map(|&edit| DeletedPassage { edit, offset, len }),
+                    );
+                }
+                offset += len;
+            }
+        }
+        passages
+    }
+
+    /// Returns the ascending positions of those characters of the passages that the text still has.
+    pub(crate) fn live_positions(&self, passages: &BTreeSet<DeletedPassage>) -> Vec<usize> {
+        let mut is_named = vec![false; self.chars.len()];
+        for &DeletedPassage { edit, offset, len } in passages {
+            let edits = self.by_tag.get(&edit.replica);
+            if let Some(&index) = edits.and_then(|edits| edits.get(&edit.counter)) {
+                let edit = self.edits[index].op.key;
+                let first = CharId { edit, offset };
+                is_named[self.indices(CharRun { first, len })].fill(true);
+            }
+        }
+        let live = self.in_order().filter(|(_, it)| it.is_live()).enumerate();
+        let named = live.filter(|(_, (index, _))| is_named[*index]);
+        named.map(|(position, _)| position).collect()
     }
 
     /// Checks that the edits can be applied in this order.

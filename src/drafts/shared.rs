@@ -51,6 +51,10 @@ impl<'a> Shared<'a> {
         Self { crdt, generation }
     }
 
+    pub(crate) const fn generation(&self) -> Generation {
+        self.generation
+    }
+
     /// If two types were registered at the same time, the older one wins.
     fn declaration(&self) -> Option<(SharedKind, &'a AgentId)> {
         let entries = self.crdt.map().get(&MapKey::Declaration(self.generation));

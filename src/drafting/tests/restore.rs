@@ -4,8 +4,10 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use aegis_crypto::Digest;
-use aegis_drafts::{DraftChange, DraftState, NoteId, Thread, Version};
-use aegis_ledger::{ErasureNo, ErasureRecord, ErasureState, ErasureSubject, ProposalNo};
+use aegis_drafts::{
+    DraftChange, DraftState, NoteId, Shared, SharedChange, SharedKind, Thread, Version,
+};
+use aegis_ledger::{ErasureNo, ErasureRecord, ErasureState, ErasureSubject, Level, ProposalNo};
 use futures::TryStreamExt as _;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -41,6 +43,28 @@ async fn note_of(node: &DraftNode, name: &'static str, author: &'static str) -> 
     found.await.unwrap()
 }
 
+/// Registers a set with one item.
+async fn share(node: &DraftNode, name: &str, item: &'static str) -> ObjectKey {
+    let key = ObjectKey::Shared(None, name.parse().unwrap());
+    let registered = node.write(&key, |crdt, writer| {
+        let delta = Shared::of(crdt).register(writer, &actor("ada"), SharedKind::OrSet);
+        delta.unwrap()
+    });
+    registered.await.unwrap();
+    let added = node.write(&key, move |crdt, writer| {
+        let change = SharedChange::Add(item.to_owned());
+        let delta = Shared::of(crdt).change(writer, &actor("ada"), item, change);
+        delta.unwrap()
+    });
+    added.await.unwrap();
+    key
+}
+
+async fn lines_at(node: &DraftNode, level: Level) -> String {
+    let lines = node.drafting.clone().deletions(level).await.unwrap();
+    lines.try_collect().await.unwrap()
+}
+
 #[tokio::test(start_paused = true)]
 async fn a_restore_leaves_out_what_was_deleted_or_erased_after_the_backup() {
     let (_, [node]) = start();
@@ -54,6 +78,9 @@ async fn a_restore_leaves_out_what_was_deleted_or_erased_after_the_backup() {
         let change = DraftChange::Comment(comment(text));
         node.change(&key("stays"), author, change).await;
     }
+    node.create(&key("shortened"), "oak canary elm").await;
+    share(&node, "kept", "birch").await;
+    let removed = share(&node, "removed", "canary").await;
     ask(&node, 1, "asked").await;
     ask(&node, 11, "canary").await;
     submit(&node, "lost before", 11).await;
@@ -64,6 +91,11 @@ async fn a_restore_leaves_out_what_was_deleted_or_erased_after_the_backup() {
 
     node.change(&key("deleted"), "ada", DraftChange::Delete)
         .await;
+    let shortened = key("shortened");
+    node.replace(&shortened, "canary", "ash").await.unwrap();
+    let remove = |crdt: &_, writer: &_| Shared::of(crdt).remove(writer, &actor("ada")).unwrap();
+    node.write(&removed, remove).await.unwrap();
+    share(&node, "removed", "pine").await;
     let removal = DraftChange::RemoveNote(note_of(&node, "stays", "dan").await);
     node.change(&key("stays"), "ada", removal).await;
     submit(&node, "submitted", 1).await;
@@ -82,22 +114,28 @@ async fn a_restore_leaves_out_what_was_deleted_or_erased_after_the_backup() {
     let lost: BTreeSet<_> = (11..=14).map(ProposalNo).collect();
 
     let (mut listed, mut in_folder) = (DeletionList::default(), DeletionList::default());
-    let lines = node.drafting.clone().deletions().await.unwrap();
-    let lines: String = lines.try_collect().await.unwrap();
-    listed.add_lines(&lines).unwrap();
+    listed
+        .add_lines(&lines_at(&node, Level::LATEST).await)
+        .unwrap();
+    let for_releases = lines_at(&node, Level::Six).await;
+    assert!(!for_releases.contains(" cut ") && !for_releases.contains("shared-"));
+    let mut of_plan = DeletionList::default();
+    of_plan.add_lines(&listed.to_string()).unwrap();
     let dir = node.dir();
     let _node = node.restart(|| in_folder.add_folder(dir).unwrap()).await;
-    for deletions in [listed, in_folder] {
+    for deletions in [listed, of_plan, in_folder] {
         let dir = tempfile::tempdir().unwrap();
         let folder = dir.path().join(FOLDER);
         let restore = DraftsRestore::with_lost(&backup, &deletions, lost.clone(), &orders);
-        assert_eq!(restore.write(folder.clone()).unwrap(), 5);
+        assert_eq!(restore.write(folder.clone()).unwrap(), 7);
         let files = fs::read_dir(&folder).unwrap();
         let files = files.flat_map(|file| fs::read(file.unwrap().path()).unwrap());
         let content = String::from_utf8_lossy(&files.collect::<Vec<_>>()).into_owned();
         assert!(!content.contains("canary") && content.contains("stays"));
-        assert!(content.contains("asked"));
-        let objects = Objects::open(folder).unwrap();
+        assert!(content.contains("asked") && content.contains("birch"));
+        let mut objects = Objects::open(folder).unwrap();
+        let draft = DraftState::of(objects.get(&shortened).unwrap()).unwrap();
+        assert_eq!(draft.texts().text, "oak […] elm");
         let proposals = ["submitted", "lost before", "lost after"].map(|name| {
             let summary = objects.summary(&key(name)).filter(|it| it.is_live);
             summary.unwrap().proposal
@@ -106,12 +144,19 @@ async fn a_restore_leaves_out_what_was_deleted_or_erased_after_the_backup() {
     }
 }
 
+#[test]
+fn merged_lists_keep_unknown_lines_and_drop_the_passages_of_deleted_drafts() {
+    let earlier = "d-a cut 1-1:0+1\r\nd-b cut 1-1:0+1\r\nd-b renamed\r\n";
+    let merged = merge_deletion_lists(earlier, "d-a deleted\nd-b cut 1-1:0+1\n");
+    assert_eq!(merged, "d-a deleted\nd-b cut 1-1:0+1\nd-b renamed\n");
+}
+
 proptest! {
     #![proptest_config(ProptestConfig { rng_seed: RngSeed::Fixed(48), ..ProptestConfig::default() })]
 
     #[test]
     fn a_list_of_deletions_is_read_or_its_bad_line_is_named(
-        line in "(d-7f3k9q2mx4ab|prop_[0-9]{0,22}|.{0,3}) (deleted|submitted)( c-1xw8n4p6hd0r| prop_1| [0-9]{1,22}| .){0,3}",
+        line in "(d-7f3k9q2mx4ab|prop_[0-9]{0,22}|shared-[0-9a-f]{63,65}|.{0,3}) (deleted|submitted|cut)( c-1xw8n4p6hd0r| prop_1| a1[-:+0-9]{1,24}| [0-9]{1,22}| .){0,3}",
     ) {
         let lines = format!("prop_17 deleted c-1xw8n4p6hd0r\r\n\n{line}\n");
         if let Err(error) = DeletionList::default().add_lines(&lines) {

@@ -1,6 +1,7 @@
 //! Helpers for the tests of this crate.
 
 mod convergence;
+mod deletions;
 mod rules;
 mod shared;
 mod trace;

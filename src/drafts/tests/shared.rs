@@ -16,7 +16,7 @@ impl TestNode {
         })
     }
 
-    fn register(&mut self, kind: SharedKind) -> Result<(), DraftRefusal> {
+    pub(super) fn register(&mut self, kind: SharedKind) -> Result<(), DraftRefusal> {
         let delta = Shared::of(&self.crdt).register(&self.writer, &actor("ada"), kind)?;
         self.merge(&delta).unwrap();
         Ok(())

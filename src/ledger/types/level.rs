@@ -140,6 +140,7 @@
 //! | a list of one space | reads the rows of all spaces | uses an index |
 //! | a large electorate | is stored for each proposal | shares its parts with those of other proposals |
 //! | ballots and audit entries in the files and in snapshots | are compressed with LZ4 | are compressed with zstd |
+//! | the list of deleted drafts beside the backups | names drafts and comments | also names passages and shared objects |
 //! | meetings; absolute majorities and "none of these" in elections | not available | available |
 
 use std::fmt;
@@ -689,6 +690,12 @@ impl Level {
 
     /// Returns true if large electorates share their parts.
     pub(crate) fn shares_electorates(self) -> bool {
+        self >= Self::Seven
+    }
+
+    /// Returns true if the list of deleted drafts also names passages and shared objects. Earlier releases refuse such a list.
+    #[must_use]
+    pub fn lists_deleted_passages(self) -> bool {
         self >= Self::Seven
     }
 

@@ -8,6 +8,7 @@ mod restore;
 mod snapshot_status;
 mod start_check;
 
+pub use aegis_drafting::merge_deletion_lists;
 pub use lists::{deleted_drafts, erased_texts};
 pub use members::SavedMember;
 pub use restore::{

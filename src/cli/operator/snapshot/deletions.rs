@@ -1,12 +1,11 @@
 //! Keeps the list of deleted drafts and comments beside the snapshots.
 
-use std::collections::BTreeSet;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
 use aegis_files::secret;
-use aegis_node::offline::deleted_drafts;
+use aegis_node::offline::{deleted_drafts, merge_deletion_lists};
 
 use super::source::SnapshotSource;
 use crate::terminal::failure::Failure;
@@ -29,7 +28,5 @@ pub(super) async fn save(source: &SnapshotSource, snapshot: &Path) -> Result<(),
         Err(error) if error.kind() == ErrorKind::NotFound => String::new(),
         read => read.map_err(Failure::context(format!("cannot read {}", list.display())))?,
     };
-    let lines: BTreeSet<_> = earlier.lines().chain(received.lines()).collect();
-    let text: String = lines.into_iter().flat_map(|line| [line, "\n"]).collect();
-    secret::replace(&list, &text).map_err(Failure::failed)
+    secret::replace(&list, &merge_deletion_lists(&earlier, &received)).map_err(Failure::failed)
 }
