@@ -12,23 +12,12 @@ use crate::crdt::{Crdt, Delta, Writer};
 use crate::edit::encoded;
 use crate::entries::{Generation, MapKey};
 use crate::ids::{DraftText, id_error, short_digest};
-use crate::rga::{EditKey, Splice};
+use crate::rga::{DeletedPassage, EditKey, Splice};
 use crate::shared::Shared;
 
 /// Marks where a passage is missing. The copy lacks what was written instead, so without a mark it would read as a text
 /// that nobody wrote.
 const GAP: &str = "[…]";
-
-/// Deleted characters that one edit has inserted. The text form is `00000000000000a1-7:12+5`: the edit's tag, the
-/// position among its characters, and their number.
-///
-/// The edit's key is of no use here: it is a digest of the text, so it would confirm a guess.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct DeletedPassage {
-    pub(crate) edit: Tag,
-    pub(crate) offset: usize,
-    pub(crate) len: usize,
-}
 
 /// Says that a shared object is deleted if this replica has registered it before this generation. The text form is
 /// `00000000000000a1:3`.

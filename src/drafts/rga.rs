@@ -13,7 +13,6 @@ use std::ops::{Bound, Range};
 use serde::{Deserialize, Serialize};
 
 use crate::clock::{ReplicaId, Tag, Version, VersionVector};
-use crate::deletions::DeletedPassage;
 use crate::refusal::DraftRefusal;
 
 /// Stands for the content of a deleted character, in memory and in deltas.
@@ -48,6 +47,17 @@ pub(crate) struct CharId {
 struct CharRun {
     first: CharId,
     len: usize,
+}
+
+/// Deleted characters that one edit has inserted. The text form is `00000000000000a1-7:12+5`: the edit's tag, the
+/// position among its characters, and their number.
+///
+/// The edit's key is of no use here: it is a digest of the text, so it would confirm a guess.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct DeletedPassage {
+    pub(crate) edit: Tag,
+    pub(crate) offset: usize,
+    pub(crate) len: usize,
 }
 
 /// A splice that names characters instead of positions.
