@@ -7,7 +7,6 @@ use super::core;
 use super::rows::{Page, Rows};
 use crate::memory::load::open_proposals;
 use crate::memory::state::spaces::{EntrySpace, ProposalSpace, SpaceRecord};
-use crate::secret::progress::waiting_secret_votes;
 use crate::tables::archive::{Archive, ArchiveError};
 use crate::tables::record::{ProposalRecord, Record, key};
 use crate::tables::table::Table;
@@ -44,7 +43,7 @@ pub fn space(archive: &dyn Archive, name: &Name) -> Result<Option<SpaceRecord>, 
 /// Returns the number of undecided proposals in each space that the archive shows.
 pub fn undecided(archive: &dyn Archive) -> Result<BTreeMap<SpaceId, u32>, ArchiveError> {
     let mut undecided = BTreeMap::new();
-    for no in [open_proposals(archive)?, waiting_secret_votes(archive)?].concat() {
+    for no in open_proposals(archive)? {
         let Some(ProposalSpace(space)) = ProposalSpace::read(archive, &key::proposal(no))? else {
             continue;
         };
