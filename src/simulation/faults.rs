@@ -27,6 +27,8 @@ pub enum Fault {
     PowerLoss,
     /// All nodes lose power at once.
     Blackout,
+    /// Up to half of the nodes are down, and every few seconds others take their turn.
+    RollingOutage,
     Pause,
     Stop,
     SlowDisk,
@@ -43,7 +45,7 @@ pub enum Fault {
 }
 
 impl Fault {
-    pub const ALL: [Self; 21] = [
+    pub const ALL: [Self; 22] = [
         Self::Delay,
         Self::Reset,
         Self::OneWayCut,
@@ -54,6 +56,7 @@ impl Fault {
         Self::Kill,
         Self::PowerLoss,
         Self::Blackout,
+        Self::RollingOutage,
         Self::Pause,
         Self::Stop,
         Self::SlowDisk,
@@ -67,6 +70,20 @@ impl Fault {
         Self::Backup,
     ];
 
+    /// The other nodes must go on working while one of these hits a node.
+    pub(crate) const OF_ONE_NODE: [Self; 10] = [
+        Self::Isolation,
+        Self::SilentPeerPort,
+        Self::ClosedPeerPort,
+        Self::Kill,
+        Self::PowerLoss,
+        Self::Pause,
+        Self::Stop,
+        Self::StalledDisk,
+        Self::FullDisk,
+        Self::WrongClock,
+    ];
+
     /// Whether the fault needs the node's process, disk and clock for itself.
     #[must_use]
     pub const fn occupies_node(self) -> bool {
@@ -75,6 +92,7 @@ impl Fault {
             self,
             Kill | PowerLoss
                 | Blackout
+                | RollingOutage
                 | Pause
                 | Stop
                 | SlowDisk
@@ -85,7 +103,7 @@ impl Fault {
         )
     }
 
-    /// Begins the fault. `nodes` has the node that it hits, or all that lose power.
+    /// Begins the fault. `nodes` has the node that it hits, or all that it may hit.
     pub fn begin(self, cluster: &mut Cluster, nodes: &[u64]) -> Repair {
         let (node, all) = (nodes[0], cluster.ids());
         let random = &mut cluster.world.random;
@@ -121,6 +139,7 @@ impl Fault {
                 Box::new(move |cluster| cluster.start(node))
             }
             Self::PowerLoss | Self::Blackout => lose_power(cluster, nodes.to_vec()),
+            Self::RollingOutage => take_turns(cluster, nodes.to_vec()),
             Self::Pause => {
                 await_moment(cluster, node);
                 cluster.set_paused(node, true);
@@ -219,6 +238,28 @@ fn lose_power(cluster: &mut Cluster, nodes: Vec<u64>) -> Repair {
             cluster.start(node);
         }
     })
+}
+
+fn take_turns(cluster: &mut Cluster, nodes: Vec<u64>) -> Repair {
+    let mut down = Vec::new();
+    for _ in 0..cluster.world.random.between(2, 4) {
+        let (mut up, random) = (nodes.clone(), &mut cluster.world.random);
+        let next = Vec::from_iter((0..nodes.len() / 2).map(|_| {
+            let place = random.below(up.len().try_into().unwrap());
+            up.remove(place.try_into().unwrap())
+        }));
+        let time = Duration::from_millis(random.between(2_000, 8_000));
+        for node in &nodes {
+            match (down.contains(node), next.contains(node)) {
+                (false, true) => cluster.kill(*node),
+                (true, false) => cluster.start(*node),
+                _ => {}
+            }
+        }
+        down = next;
+        cluster.run_for(time);
+    }
+    Box::new(|cluster| down.into_iter().for_each(|node| cluster.start(node)))
 }
 
 /// Goes on to a moment at which a crash is likely to do harm, or stays at this one.

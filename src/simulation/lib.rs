@@ -8,7 +8,7 @@
 //! | --- | --- |
 //! | [`world`] | processes, the network, disks and time |
 //! | [`cluster`] | nodes and an operator in that world; scenarios use it |
-//! | [`invariants`] | what must always be true |
+//! | [`invariants`], `durability`, `recovery`, `review` | what must always be true |
 //! | [`plan`], [`faults`], [`lies`], [`run`] | a run that the seed alone chooses |
 //! | [`rotation`], `replacement`, `deletions`, `backup` | the operator's work during such a run |
 //! | [`protocol`], [`order`], [`fact`] | the messages between the driver and its guests |
@@ -18,6 +18,7 @@
 mod backup;
 pub mod cluster;
 mod deletions;
+mod durability;
 pub mod fact;
 pub mod faults;
 pub mod invariants;
@@ -26,6 +27,7 @@ pub mod order;
 pub mod plan;
 pub mod pretender;
 pub mod protocol;
+mod recovery;
 mod replacement;
 mod review;
 pub mod rotation;

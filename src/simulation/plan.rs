@@ -35,6 +35,10 @@ pub struct Plan {
     pub deletes: bool,
     /// Whether the cluster is restored in the end, from a backup that was saved during the faults.
     pub restores: bool,
+    /// Whether the faults pause at times, so that the cluster must work again.
+    pub has_lulls: bool,
+    /// Whether the driver looks at the disks after elections and signatures.
+    pub inspects_disks: bool,
     /// A planted bug: the clients pass stale reads off as linearizable.
     pub stale_reads: bool,
 }
@@ -79,6 +83,8 @@ impl Plan {
             replaced: None,
             deletes: random.chance(400) && level == newest,
             restores: false,
+            has_lulls: random.chance(600),
+            inspects_disks: random.chance(300),
             stale_reads: false,
         };
         // A lost node would be a second fault beside the liar, and a backup takes the word of one node.

@@ -35,6 +35,10 @@ impl Replacement {
         !matches!(self.stage, Stage::NotBegun)
     }
 
+    pub(crate) const fn is_done(&self) -> bool {
+        matches!(self.stage, Stage::Done)
+    }
+
     /// Takes the next step, and asks the node `via`. The first step may lose the old node.
     pub(crate) fn advance(&mut self, cluster: &mut Cluster, via: u64) {
         let (old, new) = (self.old, self.new);
@@ -78,7 +82,7 @@ impl Replacement {
         let done = cluster.within(2 * PATIENCE, |cluster| {
             self.advance(cluster, via);
             cluster.run_for(Duration::from_millis(500));
-            matches!(self.stage, Stage::Done).then_some(())
+            self.is_done().then_some(())
         });
         Invariant::Recovery.require(done.is_some(), || {
             format!(

@@ -3,37 +3,26 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Cursor;
 use std::ops::Range;
-use std::time::Duration;
 
 use aegis_ledger::{Outcome, Statement};
 use aegis_verify::{BundleFile, Check, Checks, Pin, read_audit_export};
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use crate::cluster::{AGENTS, Cluster, OPERATOR};
 use crate::deletions::{Deletions, exported_ballots, exported_bundle};
 use crate::fact::Ballot;
 use crate::invariants::Invariant;
 use crate::order::{CLUB_ELECTORS, CLUB_TITLE};
+use crate::recovery::{catches_up, finishes_its_work, recovers, trust_right_clocks};
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
 
-const WRITES_WITHIN: Duration = Duration::from_secs(10);
-const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
 /// A ballot is protected if it was sent this long before the end of its vote, in a calm time.
 const HELD_AFTER_MS: u64 = 5_000;
 /// The nodes may need this long after a fault to find each other again.
 const CALM_AFTER_MS: u64 = 15_000;
 /// With fewer ballots, a secret vote has no quorum.
 const SECRET_BALLOTS_MIN: usize = 5;
-/// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
-const EXPECTED: [&str; 6] = [
-    "voters_even",
-    "committee_small",
-    "level_kept_back",
-    "backup_old",
-    "disk_slow",
-    "election_timeout_short",
-];
 
 pub(crate) struct Review<'r> {
     /// The process of the clients, until it has ended.
@@ -70,92 +59,6 @@ impl Review<'_> {
         }
         check_audit_logs(cluster);
     }
-}
-
-/// The liar runs honest code again, but maybe from an older copy of its folder.
-fn catches_up(cluster: &mut Cluster, liar: u64) {
-    let caught_up = cluster.within(CERTIFICATES_WITHIN, |cluster| {
-        let has_forked = |node| cluster.has_logged(node, "the history has forked");
-        (cluster.ids().into_iter().any(has_forked) || cluster.is_ready(liar)).then_some(())
-    });
-    Invariant::Recovery.require(caught_up.is_some(), || {
-        format!("node {liar} does not catch up")
-    });
-}
-
-/// A node that was distrusted for its clock leads again only if an administrator allows it.
-fn trust_right_clocks(cluster: &mut Cluster) {
-    for node in cluster.invariants.distrusted() {
-        if cluster.runs(node) {
-            cluster.cli(&format!("committee trust {node}"));
-        }
-    }
-}
-
-/// Returns false if a liar has stopped the cluster for good, and the doctor says so.
-fn recovers(cluster: &mut Cluster) -> bool {
-    let (draft, ends_at) = (
-        json!({"title": "Probe", "description": "", "type": "decision", "content": {}}),
-        cluster.world.now() + WRITES_WITHIN,
-    );
-    let failing = cluster.running().into_iter().find(|node| {
-        let (key, left) = (
-            format!("probe-{node}"),
-            ends_at.saturating_sub(cluster.world.now()),
-        );
-        let written = cluster.within(left, |cluster| {
-            let answer = cluster.try_post(*node, "/proposals", Some(&key), &draft)?;
-            cluster.note(
-                OPERATOR,
-                format_args!("node {node} answers {} {}", answer.status, answer.text),
-            );
-            (answer.status == 201 && cluster.world.now() <= ends_at).then_some(())
-        });
-        written.is_none()
-    });
-    let Some(node) = failing else { return true };
-    let report = cluster.doctor();
-    let has_forked = report["findings"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .any(|it| it["code"] == "history_forked");
-    Invariant::Recovery.require(has_forked && !cluster.invariants.liars().is_empty(), || {
-        format!("node {node} takes no write within {WRITES_WITHIN:?}; the doctor says {report}")
-    });
-    false
-}
-
-fn finishes_its_work(cluster: &mut Cluster) {
-    let mut last = None;
-    let finished = cluster.within(CERTIFICATES_WITHIN, |cluster| {
-        cluster.run_for(Duration::from_secs(1));
-        last = cluster.running().into_iter().find_map(|node| {
-            let status = cluster.status(node).unwrap_or_default();
-            let is_certified =
-                status["committee"].is_null() || status["committee"]["uncertified"] == 0;
-            let is_done =
-                is_certified && status["proposals"]["voting"] == 0 && cluster.is_ready(node);
-            (!is_done).then_some(status)
-        });
-        last.is_none().then_some(())
-    });
-    Invariant::Recovery.require(finished.is_some(), || {
-        format!(
-            "a node is not ready, or a vote has no certificate: {} {}",
-            last.unwrap(),
-            cluster.doctor()
-        )
-    });
-
-    let (is_whole, mut report) = (cluster.running() == cluster.ids(), Value::Null);
-    let is_true = cluster.within(CERTIFICATES_WITHIN, |cluster| {
-        report = cluster.doctor();
-        let findings = report["findings"].as_array().unwrap().iter();
-        let mut problems = findings.filter(|it| !EXPECTED.iter().any(|code| it["code"] == *code));
-        (problems.next().is_none() == is_whole).then_some(())
-    });
-    Invariant::Recovery.require(is_true.is_some(), || format!("the doctor says {report}"));
 }
 
 fn text(value: &Value) -> String {

@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::time::Duration;
 
 use crate::backup::Backup;
-use crate::cluster::{AGENTS, CLIENTS, Cluster};
+use crate::cluster::{AGENTS, CLIENTS, Cluster, OPERATOR};
 use crate::deletions::{Deletions, WAITING_TIME};
 use crate::faults::{Fault, Repair, once};
 use crate::lies::Lie;
@@ -15,6 +15,7 @@ use crate::replacement::Replacement;
 use crate::review::Review;
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
+use crate::{durability, recovery};
 
 /// A fault that lasts.
 struct Ongoing {
@@ -101,6 +102,12 @@ impl Run {
             let pause =
                 Duration::from_millis(self.cluster.world.random.below(self.plan.pause_ms_max));
             self.run_until(ends_at.min(self.cluster.world.now() + pause));
+            if self.plan.has_lulls && self.cluster.world.random.chance(100) {
+                self.lull();
+            }
+            if self.plan.inspects_disks && self.cluster.world.random.chance(200) {
+                self.inspect_disks();
+            }
             self.delete();
             self.begin_any();
             self.rotate();
@@ -111,9 +118,7 @@ impl Run {
                 backup.advance(&mut self.cluster);
             }
         }
-        while !self.ongoing.is_empty() {
-            self.repair(0);
-        }
+        self.repair_all();
         if let Some(rotation) = &mut self.rotation {
             let honest = self
                 .cluster
@@ -158,6 +163,48 @@ impl Run {
     fn calm_node(&self) -> Option<u64> {
         let mut running = self.cluster.running().into_iter();
         running.find(|node| self.is_calm(*node) && *node != self.plan.suspect)
+    }
+
+    /// Ends all faults, and requires that the cluster works again. Then it must also work without one node. A later fault
+    /// could otherwise heal a node that is stuck.
+    fn lull(&mut self) {
+        if self.replacement.as_ref().is_some_and(|it| !it.is_done()) {
+            return;
+        }
+        self.repair_all();
+        self.cluster.note(OPERATOR, "* the faults pause");
+        let liars = self.cluster.invariants.liars().clone();
+        for liar in &liars {
+            recovery::catches_up(&mut self.cluster, *liar);
+        }
+        if !liars.is_empty() {
+            return;
+        }
+        recovery::trust_right_clocks(&mut self.cluster);
+        recovery::recovers(&mut self.cluster);
+        let node = self.any_node();
+        let mut faults = Vec::from(Fault::OF_ONE_NODE);
+        faults.retain(|fault| *fault != Fault::WrongClock || node == self.plan.suspect);
+        let fault = *self.cluster.world.random.pick(&faults).unwrap();
+        if self.plan.voters >= 3 {
+            self.begin(format!("{fault:?}"), node, vec![node], true, |it| {
+                fault.begin(it, &[node])
+            });
+            // A seat without its new key has failed too.
+            recovery::works_without(&mut self.cluster, node, self.rotation.is_none());
+            self.repair_all();
+        }
+    }
+
+    fn inspect_disks(&mut self) {
+        if let Some(node) = self.calm_node()
+            && self.cluster.invariants.liars().is_empty()
+        {
+            durability::check_election(&mut self.cluster, node, self.plan.voters);
+            if self.plan.has_committee {
+                durability::check_signature(&mut self.cluster, node);
+            }
+        }
     }
 
     /// Lets the orders fall due after each export, so that the next fault hits the nodes while they delete.
@@ -250,22 +297,30 @@ impl Run {
             .extend(fault.disturbs_from_ms.map(|from| from..now_ms));
     }
 
+    fn repair_all(&mut self) {
+        while !self.ongoing.is_empty() {
+            self.repair(0);
+        }
+    }
+
+    /// Returns a random node, and the leader more often than the others.
+    fn any_node(&mut self) -> u64 {
+        let (all, random) = (self.cluster.ids(), &mut self.cluster.world.random);
+        let leader = self.cluster.invariants.last_leader();
+        let leader = leader.filter(|it| all.contains(it) && random.chance(400));
+        leader.unwrap_or_else(|| *random.pick(&all).unwrap())
+    }
+
     fn begin_any(&mut self) {
         let occupied = self.occupied();
         let is_free = |node: &u64| !occupied.contains(node);
-        let (all, leader, suspect) = (
-            self.cluster.ids(),
-            self.cluster.invariants.last_leader(),
-            self.plan.suspect,
-        );
+        let (all, node, suspect) = (self.cluster.ids(), self.any_node(), self.plan.suspect);
         let random = &mut self.cluster.world.random;
         let lie = random
             .pick(&self.plan.lies)
             .copied()
             .filter(|_| random.chance(350));
         let fault = random.pick(&self.plan.faults).copied();
-        let any = *random.pick(&all).unwrap();
-        let node = leader.filter(|_| random.chance(400)).unwrap_or(any);
         if let Some(lie) = lie.filter(|_| is_free(&suspect)) {
             let disturbs = lie != Lie::HiddenBallots;
             self.begin(format!("{lie:?}"), suspect, vec![suspect], disturbs, |it| {
@@ -274,7 +329,7 @@ impl Run {
         } else if let Some(fault) = fault {
             let mut nodes = match fault {
                 Fault::WrongClock => vec![suspect],
-                Fault::Blackout => all,
+                Fault::Blackout | Fault::RollingOutage => all,
                 _ => vec![node],
             };
             nodes.retain(|node| !fault.occupies_node() || is_free(node));

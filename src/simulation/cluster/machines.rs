@@ -1,7 +1,9 @@
 //! The processes, disks and clocks of the nodes.
 
+use std::path::Path;
 use std::time::Duration;
 
+use aegis_storage::{OpenError, Store, StoreOptions};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
@@ -10,6 +12,15 @@ use super::{CLIENTS, Cluster, OPERATOR, PATIENCE};
 use crate::order::{self, NodeOrder};
 use crate::protocol::{Disk, START};
 use crate::world::{Host, ProcessId, address, disk};
+
+/// Opens a data folder in the driver's own process.
+pub fn open_store(folder: &Path) -> Result<Store, OpenError> {
+    let options = StoreOptions {
+        ballast_bytes: 0,
+        ..StoreOptions::default()
+    };
+    Store::open(folder, &options)
+}
 
 impl Cluster {
     pub fn start(&mut self, id: u64) {

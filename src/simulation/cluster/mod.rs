@@ -13,6 +13,7 @@ use std::time::Duration;
 use std::{env, fs, thread};
 
 pub use self::http::Answer;
+pub use self::machines::open_store;
 pub use self::voting::{BallotTerms, proposal};
 use crate::fact::LogLine;
 use crate::invariants::Invariants;

@@ -1,6 +1,7 @@
 //! These invariants must hold in every run. SECURITY.md is the specification.
 //!
-//! This module checks each fact when it is reported. `review` checks what only the end of a run can show.
+//! This module checks each fact when it is reported. `durability` and `recovery` probe the cluster during a run, and
+//! `review` checks what only its end can show.
 
 mod clients;
 mod log;
@@ -32,6 +33,7 @@ pub enum Invariant {
     Recovery,
     KeyKept,
     OrdersKept,
+    Durable,
 }
 
 impl fmt::Display for Invariant {
@@ -47,11 +49,12 @@ impl fmt::Display for Invariant {
                 "a ballot that the seats hold counts, or the closing is contested"
             }
             Self::HonestNodesRun => "no node panics or ends, and no honest node is distrusted",
-            Self::Recovery => "once the faults end, the cluster works and the doctor says so",
+            Self::Recovery => "the cluster works without one node, and after all faults",
             Self::KeyKept => "one seat cannot lock the signing key",
             Self::OrdersKept => {
                 "an export succeeds, and the orders to erase and delete are carried out"
             }
+            Self::Durable => "a vote is on disk before it counts",
         };
         write!(f, "invariant {} ({sentence})", *self as u8)
     }

@@ -55,6 +55,13 @@ fn a_disk_that_confirms_before_it_syncs() {
 }
 
 #[test]
+fn a_vote_that_counts_before_it_is_on_disk() {
+    let plant = |cluster: &mut Cluster| (1..=3).for_each(|id| cluster.set_disk(id, Disk::Lying));
+    let found = first_failure(&[], |plan| plan.inspects_disks = true, plant);
+    assert_names(found, Invariant::Durable);
+}
+
+#[test]
 fn a_stale_read_that_is_passed_off_as_linearizable() {
     let found = first_failure(&[Fault::Delay], |plan| plan.stale_reads = true, |_| {});
     assert_names(found, Invariant::LinearizableReads);

@@ -31,6 +31,8 @@ pub fn calm_plan(seed: u64) -> Plan {
         replaced: None,
         deletes: false,
         restores: false,
+        has_lulls: false,
+        inspects_disks: false,
         ..Plan::of(seed)
     }
 }

@@ -4,9 +4,9 @@ use std::fs;
 use std::process::Command;
 use std::time::Duration;
 
-use aegis_simulation::cluster::{BallotTerms, Cluster};
+use aegis_simulation::cluster::{BallotTerms, Cluster, open_store};
 use aegis_simulation::world::disk;
-use aegis_storage::{Store, StoreOptions};
+use aegis_storage::Store;
 use serde_json::json;
 
 pub const WITNESS: u64 = 4;
@@ -39,12 +39,8 @@ pub fn vote_of_an_hour(cluster: &mut Cluster) -> BallotTerms {
 
 /// Opens the data folder of a node that does not run.
 pub fn with_store<T>(cluster: &Cluster, id: u64, work: impl FnOnce(&Store) -> T) -> T {
-    let (folder, ballast_bytes) = (cluster.file(id, "store"), 0);
-    let options = StoreOptions {
-        ballast_bytes,
-        ..StoreOptions::default()
-    };
-    let result = work(&Store::open(&folder, &options).unwrap());
+    let folder = cluster.file(id, "store");
+    let result = work(&open_store(&folder).unwrap());
     disk::sync_all(&folder);
     result
 }

@@ -64,6 +64,17 @@ pub fn copy(from: &Path, to: &Path) {
     sync_all(to);
 }
 
+/// Replaces the folder `to` by a copy of `from` in which each file ends at its last sync.
+pub fn copy_synced(from: &Path, to: &Path) {
+    copy(from, to);
+    for file in files_in(from) {
+        let copy = to.join(file.strip_prefix(from).unwrap());
+        let copy = File::options().write(true).open(copy).unwrap();
+        copy.set_len(synced_length(&file).min(length(&file)))
+            .unwrap();
+    }
+}
+
 fn copy_folder(from: &Path, to: &Path) {
     fs::create_dir(to).unwrap();
     fs::set_permissions(to, fs::metadata(from).unwrap().permissions()).unwrap();

@@ -1,0 +1,137 @@
+//! Invariant 9: the cluster works while one node has failed, and recovers after all faults.
+
+use std::time::Duration;
+
+use serde_json::{Value, json};
+
+use crate::cluster::{Cluster, OPERATOR};
+use crate::invariants::Invariant;
+
+const WRITES_WITHIN: Duration = Duration::from_secs(10);
+/// A leader may take ten seconds to notice that it must hand over.
+const WRITES_BESIDE_FAULT_WITHIN: Duration = Duration::from_secs(20);
+const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
+/// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
+const EXPECTED: [&str; 6] = [
+    "voters_even",
+    "committee_small",
+    "level_kept_back",
+    "backup_old",
+    "disk_slow",
+    "election_timeout_short",
+];
+
+/// The liar runs honest code again, but maybe from an older copy of its folder.
+pub(crate) fn catches_up(cluster: &mut Cluster, liar: u64) {
+    let caught_up = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+        let has_forked = |node| cluster.has_logged(node, "the history has forked");
+        (cluster.ids().into_iter().any(has_forked) || cluster.is_ready(liar)).then_some(())
+    });
+    Invariant::Recovery.require(caught_up.is_some(), || {
+        format!("node {liar} does not catch up")
+    });
+}
+
+/// A node that was distrusted for its clock leads again only if an administrator allows it.
+pub(crate) fn trust_right_clocks(cluster: &mut Cluster) {
+    for node in cluster.invariants.distrusted() {
+        if cluster.runs(node) {
+            cluster.cli(&format!("committee trust {node}"));
+        }
+    }
+}
+
+/// Returns false if a liar has stopped the cluster for good, and the doctor says so.
+pub(crate) fn recovers(cluster: &mut Cluster) -> bool {
+    let failing = first_without_write(cluster, &cluster.running(), WRITES_WITHIN);
+    let Some(node) = failing else { return true };
+    let report = cluster.doctor();
+    let has_forked = report["findings"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .any(|it| it["code"] == "history_forked");
+    Invariant::Recovery.require(has_forked && !cluster.invariants.liars().is_empty(), || {
+        format!("node {node} takes no write within {WRITES_WITHIN:?}; the doctor says {report}")
+    });
+    false
+}
+
+pub(crate) fn finishes_its_work(cluster: &mut Cluster) {
+    let mut last = None;
+    let finished = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+        cluster.run_for(Duration::from_secs(1));
+        last = cluster.running().into_iter().find_map(|node| {
+            let status = cluster.status(node).unwrap_or_default();
+            let is_done = is_certified(&status)
+                && status["proposals"]["voting"] == 0
+                && cluster.is_ready(node);
+            (!is_done).then_some(status)
+        });
+        last.is_none().then_some(())
+    });
+    Invariant::Recovery.require(finished.is_some(), || {
+        format!(
+            "a node is not ready, or a vote has no certificate: {} {}",
+            last.unwrap(),
+            cluster.doctor()
+        )
+    });
+
+    let (is_whole, mut report) = (cluster.running() == cluster.ids(), Value::Null);
+    let is_true = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+        report = cluster.doctor();
+        let findings = report["findings"].as_array().unwrap().iter();
+        let mut problems = findings.filter(|it| !EXPECTED.iter().any(|code| it["code"] == *code));
+        (problems.next().is_none() == is_whole).then_some(())
+    });
+    Invariant::Recovery.require(is_true.is_some(), || format!("the doctor says {report}"));
+}
+
+/// All other nodes take writes while a fault hits this one. With `certifies`, they also get certificates.
+pub(crate) fn works_without(cluster: &mut Cluster, failed: u64, certifies: bool) {
+    let others = Vec::from_iter(cluster.ids().into_iter().filter(|node| *node != failed));
+    // Some faults show only after a while, so the first write may get through before them.
+    for _ in 0..2 {
+        let failing = first_without_write(cluster, &others, WRITES_BESIDE_FAULT_WITHIN);
+        Invariant::Recovery.require(failing.is_none(), || {
+            let (node, report) = (failing.unwrap(), cluster.doctor());
+            format!("node {node} takes no write without node {failed}; the doctor says {report}")
+        });
+        cluster.run_for(Duration::from_secs(4));
+    }
+    for node in others.into_iter().filter(|_| certifies) {
+        let certified = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+            cluster.status(node).filter(is_certified)
+        });
+        Invariant::Recovery.require(certified.is_some(), || {
+            let report = cluster.doctor();
+            format!(
+                "node {node} lacks a certificate without node {failed}; the doctor says {report}"
+            )
+        });
+    }
+}
+
+fn is_certified(status: &Value) -> bool {
+    status["committee"].is_null() || status["committee"]["uncertified"] == 0
+}
+
+/// Writes through each of these nodes in turn, and returns the first one that has not succeeded within `time`.
+fn first_without_write(cluster: &mut Cluster, nodes: &[u64], time: Duration) -> Option<u64> {
+    let draft = json!({"title": "Probe", "description": "", "type": "decision", "content": {}});
+    let ends_at = cluster.world.now() + time;
+    nodes.iter().copied().find(|node| {
+        let key = format!("probe-{node}-{}", ends_at.as_micros());
+        let left = ends_at.saturating_sub(cluster.world.now());
+        let written = cluster.within(left, |cluster| {
+            let answer = cluster.try_post(*node, "/proposals", Some(&key), &draft)?;
+            cluster.note(
+                OPERATOR,
+                format_args!("node {node} answers {} {}", answer.status, answer.text),
+            );
+            (answer.status == 201 && cluster.world.now() <= ends_at).then_some(())
+        });
+        written.is_none()
+    })
+}
