@@ -31,6 +31,8 @@ pub struct Plan {
     pub rotated: Option<u64>,
     /// The node that a new one replaces.
     pub replaced: Option<u64>,
+    /// Whether the administrators appoint the committee again.
+    pub founds: bool,
     /// Whether texts are erased, and ballots and a space are deleted.
     pub deletes: bool,
     /// Whether the cluster is restored in the end, from a backup that was saved during the faults.
@@ -81,6 +83,7 @@ impl Plan {
             rotated: Some(random.between(1, voters + witnesses))
                 .filter(|_| random.chance(400) && may_lie),
             replaced: None,
+            founds: false,
             deletes: random.chance(400) && level == newest,
             restores: false,
             has_lulls: random.chance(600),
@@ -91,6 +94,8 @@ impl Plan {
         if plan.lies.is_empty() && plan.rotated.is_none() {
             plan.replaced = (random.chance(350) && voters >= 3).then_some(plan.suspect);
             plan.restores = random.chance(400) && plan.replaced.is_none();
+            let is_only_work = plan.replaced.is_none() && !plan.restores && !plan.deletes;
+            plan.founds = random.chance(600) && is_only_work && has_committee && level > 1;
         }
         plan
     }

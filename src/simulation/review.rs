@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::Cursor;
 use std::ops::Range;
 
-use aegis_ledger::{Outcome, Statement};
+use aegis_ledger::{Founding, Outcome, Statement};
 use aegis_verify::{BundleFile, Check, Checks, Pin, read_audit_export};
 use serde_json::Value;
 
@@ -30,6 +30,7 @@ pub(crate) struct Review<'r> {
     /// The times in which a ballot may not have reached the seats.
     pub(crate) disturbances: Vec<Range<u64>>,
     pub(crate) rotation: Option<&'r Rotation>,
+    pub(crate) founding: Option<Founding>,
     pub(crate) deletions: Option<&'r mut Deletions>,
 }
 
@@ -55,7 +56,7 @@ impl Review<'_> {
                 deletions.review(cluster);
             }
             cluster.cli("cluster compare");
-            check_proposals(cluster, &self.disturbances, self.deletions.is_some());
+            check_proposals(cluster, self);
         }
         check_audit_logs(cluster);
     }
@@ -65,8 +66,9 @@ fn text(value: &Value) -> String {
     value.as_str().unwrap().to_owned()
 }
 
-/// With `has_deleted`, the club is gone, and the export must have all other ballots.
-fn check_proposals(cluster: &mut Cluster, disturbances: &[Range<u64>], has_deleted: bool) {
+/// After deletions the club is gone, and the export must have all other ballots.
+fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
+    let has_deleted = review.deletions.is_some();
     let trusts_raft = cluster.invariants.liars().is_empty();
     let mut stored = BTreeMap::new();
     for proposal in cluster.list("/proposals", "proposals") {
@@ -104,9 +106,9 @@ fn check_proposals(cluster: &mut Cluster, disturbances: &[Range<u64>], has_delet
             .iter()
             .filter(|it| it.proposal.to_string() == proposal);
         for statement in BTreeMap::from_iter(rounds.map(|it| (it.round, it))).into_values() {
-            verify_bundle(cluster, statement, has_deleted);
+            verify_bundle(cluster, statement, review);
             if statement.outcome != Outcome::Contested {
-                check_count(cluster, statement, &listed, disturbances);
+                check_count(cluster, statement, &listed, &review.disturbances);
             }
         }
     }
@@ -117,7 +119,8 @@ fn listed_ballots(cluster: &mut Cluster, proposal: &str) -> Vec<Ballot> {
     Vec::from_iter(votes.iter().map(|vote| Ballot::listed(proposal, vote)))
 }
 
-fn verify_bundle(cluster: &mut Cluster, statement: &Statement, has_deleted: bool) {
+fn verify_bundle(cluster: &mut Cluster, statement: &Statement, review: &Review<'_>) {
+    let has_deleted = review.deletions.is_some();
     let proposal = statement.proposal.to_string();
     let path = format!("/proposals/{proposal}/bundle?round={}", statement.round);
     let closing = (statement.ordinal.0, statement.index.0);
@@ -130,7 +133,7 @@ fn verify_bundle(cluster: &mut Cluster, statement: &Statement, has_deleted: bool
     let checks = &mut Checks::new(&mut report);
     let proven = BundleFile::open(checks, Cursor::new(bundle)).and_then(|file| {
         let genesis = file.genesis(checks, Pin::Genesis(&genesis))?;
-        file.recount(checks, &genesis, Vec::new())
+        file.recount(checks, &genesis, Vec::from_iter(review.founding.clone()))
     });
     let is_proven = proven.is_ok_and(|proven| {
         let mut certified = proven.decision().statement.clone();

@@ -8,6 +8,7 @@ use crate::backup::Backup;
 use crate::cluster::{AGENTS, CLIENTS, Cluster, OPERATOR};
 use crate::deletions::{Deletions, WAITING_TIME};
 use crate::faults::{Fault, Repair, once};
+use crate::founding::Appointment;
 use crate::lies::Lie;
 use crate::order::Load;
 use crate::plan::Plan;
@@ -35,6 +36,7 @@ pub struct Run {
     club: Option<String>,
     rotation: Option<Rotation>,
     replacement: Option<Replacement>,
+    appointment: Option<Appointment>,
     deletions: Option<Deletions>,
     backup: Option<Backup>,
     ongoing: Vec<Ongoing>,
@@ -85,6 +87,7 @@ impl Run {
             club,
             rotation,
             replacement,
+            appointment: plan.founds.then(Appointment::default),
             deletions,
             backup: plan.restores.then(Backup::default),
             plan,
@@ -112,6 +115,7 @@ impl Run {
             self.begin_any();
             self.rotate();
             self.replace();
+            self.appoint();
             if let Some(backup) = &mut self.backup
                 && self.cluster.world.random.chance(150)
             {
@@ -130,6 +134,8 @@ impl Run {
         if let Some(replacement) = &mut self.replacement {
             replacement.finish(&mut self.cluster);
         }
+        let founding = self.appointment.take();
+        let founding = founding.map(|it| it.finish(&mut self.cluster));
         if self.rotation.is_some() || self.replacement.is_some() {
             // A seat without its new key holds no ballots.
             self.disturbances.push(began_ms..self.cluster.now_ms());
@@ -138,6 +144,7 @@ impl Run {
             clients: Some(clients),
             disturbances: self.disturbances.clone(),
             rotation: self.rotation.as_ref(),
+            founding,
             deletions: self.deletions.as_mut(),
         };
         review.check(&mut self.cluster);
@@ -228,6 +235,15 @@ impl Run {
             && (replacement.has_begun() || is_calm)
         {
             replacement.advance(&mut self.cluster, via);
+        }
+    }
+
+    fn appoint(&mut self) {
+        let via = self.calm_node();
+        if let (Some(appointment), Some(via)) = (&mut self.appointment, via)
+            && self.cluster.world.random.chance(200)
+        {
+            appointment.advance(&mut self.cluster, via);
         }
     }
 

@@ -24,6 +24,17 @@ struct Slot {
     sequence: u64,
 }
 
+/// A round of a proposal, which has at most one certified statement.
+#[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Round {
+    incarnation: u64,
+    is_founded: bool,
+    proposal: ProposalNo,
+    number: u32,
+    /// A secret round has another statement that seals its ballots.
+    seals: bool,
+}
+
 #[derive(Default)]
 struct Commits {
     seats: BTreeSet<u8>,
@@ -36,8 +47,9 @@ pub struct Signatures {
     /// The digest that each honest seat has signed for a slot.
     signed: BTreeMap<(u8, Slot), (Host, String)>,
     commits: BTreeMap<(Slot, String), Commits>,
-    /// The statement for each incarnation, proposal and round. A secret round has another one that seals its ballots.
-    results: BTreeMap<(u64, ProposalNo, u32, bool), (Host, String)>,
+    results: BTreeMap<Round, (Host, String)>,
+    /// True once a founding has begun. Its committee may give a round a second result.
+    pub may_be_founded: bool,
     /// The statements that a quorum has signed.
     pub certified: Vec<Statement>,
     /// The statements that each node has signed while it was honest.
@@ -97,13 +109,13 @@ impl Signatures {
             Invariant::OneResult.require(is_in_time, || {
                 format!("{text} is certified {early_ms} ms too early")
             });
-            let seals = statement.outcome == Outcome::Sealed;
-            let round = (
-                statement.incarnation,
-                statement.proposal,
-                statement.round,
-                seals,
-            );
+            let round = Round {
+                incarnation: statement.incarnation,
+                is_founded: self.may_be_founded && line.field::<u64>("epoch") > 0,
+                proposal: statement.proposal,
+                number: statement.round,
+                seals: statement.outcome == Outcome::Sealed,
+            };
             require_same(
                 Invariant::OneResult,
                 &mut self.results,

@@ -29,6 +29,7 @@ pub fn calm_plan(seed: u64) -> Plan {
         lies: Vec::new(),
         rotated: None,
         replaced: None,
+        founds: false,
         deletes: false,
         restores: false,
         has_lulls: false,
