@@ -79,10 +79,14 @@ pub(crate) fn finishes_its_work(cluster: &mut Cluster) {
     });
 
     let (is_whole, mut report) = (cluster.running() == cluster.ids(), Value::Null);
+    let is_founded = cluster.invariants.signatures.may_be_founded;
     let is_true = cluster.within(CERTIFICATES_WITHIN, |cluster| {
         report = cluster.doctor();
         let findings = report["findings"].as_array().unwrap().iter();
-        let mut problems = findings.filter(|it| !EXPECTED.iter().any(|code| it["code"] == *code));
+        let mut problems = findings.filter(|it| {
+            let code = it["code"].as_str().unwrap();
+            !(EXPECTED.contains(&code) || is_founded && code == "committee_replaced")
+        });
         (problems.next().is_none() == is_whole).then_some(())
     });
     Invariant::Recovery.require(is_true.is_some(), || format!("the doctor says {report}"));

@@ -105,14 +105,15 @@ impl Run {
             let pause =
                 Duration::from_millis(self.cluster.world.random.below(self.plan.pause_ms_max));
             self.run_until(ends_at.min(self.cluster.world.now() + pause));
-            if self.plan.has_lulls && self.cluster.world.random.chance(100) {
-                self.lull();
-            }
             if self.plan.inspects_disks && self.cluster.world.random.chance(200) {
                 self.inspect_disks();
             }
             self.delete();
-            self.begin_any();
+            let has_lied = self.begin_any();
+            let permille = if has_lied { 300 } else { 100 };
+            if self.plan.has_lulls && self.cluster.world.random.chance(permille) {
+                self.lull();
+            }
             self.rotate();
             self.replace();
             self.appoint();
@@ -327,7 +328,8 @@ impl Run {
         leader.unwrap_or_else(|| *random.pick(&all).unwrap())
     }
 
-    fn begin_any(&mut self) {
+    /// Returns true if it is a lie.
+    fn begin_any(&mut self) -> bool {
         let occupied = self.occupied();
         let is_free = |node: &u64| !occupied.contains(node);
         let (all, node, suspect) = (self.cluster.ids(), self.any_node(), self.plan.suspect);
@@ -342,7 +344,9 @@ impl Run {
             self.begin(format!("{lie:?}"), suspect, vec![suspect], disturbs, |it| {
                 lie.begin(it, suspect)
             });
-        } else if let Some(fault) = fault {
+            return true;
+        }
+        if let Some(fault) = fault {
             let mut nodes = match fault {
                 Fault::WrongClock => vec![suspect],
                 Fault::Blackout | Fault::RollingOutage => all,
@@ -360,6 +364,7 @@ impl Run {
                 });
             }
         }
+        false
     }
 
     fn begin(

@@ -63,10 +63,11 @@ fn main() -> ExitCode {
 }
 
 /// Keeps the calling thread and its future guests on one core. They take turns anyway, and a turn then takes a third less.
+/// As batch jobs they do not interrupt the thread that wakes them, which saves another eighth.
 #[expect(unsafe_code, reason = "the standard library cannot choose cores")]
 fn stay_on_core(number: usize) {
     let size = size_of::<libc::cpu_set_t>();
-    // SAFETY: all zeros are an empty set, and `size` is its size.
+    // SAFETY: all zeros are an empty set or the priority 0, and `size` is the size of a set.
     unsafe {
         let (mut allowed, mut chosen) = (mem::zeroed(), mem::zeroed());
         assert_eq!(libc::sched_getaffinity(0, size, &raw mut allowed), 0);
@@ -76,6 +77,11 @@ fn stay_on_core(number: usize) {
             &mut chosen,
         );
         assert_eq!(libc::sched_setaffinity(0, size, &raw const chosen), 0);
+        let priority: libc::sched_param = mem::zeroed();
+        assert_eq!(
+            libc::sched_setscheduler(0, libc::SCHED_BATCH, &raw const priority),
+            0
+        );
     }
 }
 
