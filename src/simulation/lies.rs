@@ -184,10 +184,11 @@ fn send_false_time(cluster: &mut Cluster, pretender: &Pretender) {
         .pick(&[8_000, 30_000, 3_600_000])
         .unwrap();
     let term = pretender.last.0 + 1;
-    let ticks = [0, 3_000].map(|later| LogRecord::tick(term, cluster.now_ms() + ahead_ms + later));
+    let tick = |later| LogRecord::tick(term, cluster.now_ms() + ahead_ms + later);
+    let records = [tick(0), tick(3_000), LogRecord::blank(term + 1)];
     for node in cluster.running() {
         if !cluster.invariants.liars().contains(&node) {
-            pretender.append(cluster, node, term + 1, &ticks);
+            pretender.append(cluster, node, term + 1, &records);
         }
     }
 }

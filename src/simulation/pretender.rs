@@ -49,6 +49,13 @@ impl LogRecord {
         )
     }
 
+    /// A leader's first entry. With it, the entries of earlier terms are committed too.
+    #[must_use]
+    pub fn blank(term: u64) -> Self {
+        let bytes = vec![0];
+        Self { term, bytes }
+    }
+
     /// A change of the members after which only one of them votes.
     #[must_use]
     pub fn members(term: u64, voter: u64, members: &[u64]) -> Self {
@@ -116,11 +123,23 @@ impl Pretender {
         let last = records
             .last()
             .map_or(self.last, |record| (record.term, index));
+        self.append_committed(cluster, to, term, records, last)
+    }
+
+    /// Like [`Self::append`], but claims that any entry is the last committed one.
+    pub fn append_committed(
+        &self,
+        cluster: &mut Cluster,
+        to: u64,
+        term: u64,
+        records: &[LogRecord],
+        committed: LogId,
+    ) -> bool {
         let request = (
             V1,
             (term, self.id, true),
             Some(self.last),
-            Some(last),
+            Some(committed),
             records,
         );
         self.call(cluster, to, APPEND, encode(&request))

@@ -131,7 +131,8 @@ impl Screening {
         frame: &Bytes,
         opens_stream: bool,
     ) -> Result<AppendEntriesRequest<Types>, Rejection> {
-        let request = wire::append_to_core(frame).map_err(|error| error.to_refusal())?;
+        let mut request = wire::append_to_core(frame).map_err(|error| error.to_refusal())?;
+        keep_commit_within_log(&mut request)?;
         self.check_leader(from, &request.vote, INQUIRY_TIMEOUT)
             .await?;
         self.contacts.record(from);
@@ -341,6 +342,23 @@ impl Screening {
         // A core that has stopped knows nothing.
         known.await.unwrap_or(false)
     }
+}
+
+/// openraft commits up to the lesser of two log ids, the leader's commit and the end of the own log, and compares their
+/// terms first. So a commit of an earlier term than that end can lie beyond it, and the node would skip the entries in
+/// between. Such a commit is dropped: the leader names one of its own term as soon as it has committed anything.
+fn keep_commit_within_log(request: &mut AppendEntriesRequest<Types>) -> Result<(), PeerRefusal> {
+    let term = request.vote.leader_id.term;
+    let entries = request.entries.iter().map(|entry| entry.log_id);
+    let mut ids = request.prev_log_id.into_iter().chain(entries);
+    if ids.any(|id| id.leader_id.term > term) {
+        let why = "an entry has a later term than its leader";
+        return Err(PeerRefusal::new(RefusalCode::Malformed, why));
+    }
+    request
+        .leader_commit
+        .take_if(|id| id.leader_id.term != term);
+    Ok(())
 }
 
 /// The result of asking all members except the leader whether they have an entry.

@@ -29,6 +29,7 @@ impl Cluster {
 
     pub(crate) fn start_program(&mut self, id: u64, program: &str) {
         self.note(id, format_args!("* starts as a {program}"));
+        self.invariants.note_start(id);
         let words = [program, &format!("c/node-{id}/node.toml")];
         let process = self
             .world

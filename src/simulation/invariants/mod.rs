@@ -19,7 +19,7 @@ use crate::world::Host;
 /// A clock that is this close to the true time is right.
 pub const CLOCK_ERROR_MAX_MS: u64 = 1_000;
 
-/// Raft trusts its members, so the first four apply only until a node lies.
+/// Raft trusts its members, so the first four apply only until a node lies, except that no node skips an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Invariant {
     OneLog = 1,
@@ -74,6 +74,8 @@ pub struct Invariants {
     wrong_clocks: BTreeSet<Host>,
     distrusted: BTreeSet<Host>,
     last_leader: Option<Host>,
+    /// The last index that the present process of each node has applied.
+    applied: BTreeMap<Host, u64>,
     log: LogHistory,
     pub clients: ClientHistory,
     pub signatures: Signatures,
@@ -99,6 +101,10 @@ impl Invariants {
         self.last_leader
     }
 
+    pub(crate) fn note_start(&mut self, node: Host) {
+        self.applied.remove(&node);
+    }
+
     pub(crate) fn note_clock(&mut self, node: Host, offset_ms: i64) {
         if offset_ms.unsigned_abs() > CLOCK_ERROR_MAX_MS {
             self.wrong_clocks.insert(node);
@@ -119,7 +125,20 @@ impl Invariants {
         }
         let is_honest = !self.liars.contains(&host);
         self.signatures.check(host, is_honest, clock_ms, line);
+        self.check_gaps(host, line);
         self.check_health(host, line);
+    }
+
+    /// Not even a liar can make a node skip entries.
+    fn check_gaps(&mut self, node: Host, line: &LogLine) {
+        let is_snapshot = line.message == "snapshot installed";
+        if is_snapshot || line.message == "applying an entry" {
+            let index = line.field("index");
+            let last = self.applied.insert(node, index).filter(|_| !is_snapshot);
+            Invariant::SameTables.require(last.is_none_or(|last| index == last + 1), || {
+                format!("node {node} applies entry {index} after {}", last.unwrap())
+            });
+        }
     }
 
     fn check_health(&mut self, node: Host, line: &LogLine) {

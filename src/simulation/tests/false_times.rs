@@ -24,8 +24,9 @@ fn end_early(cluster: &mut Cluster, ahead_ms: u64) {
     cluster.kill(3);
     cluster.kill(WITNESS);
     let liar = Pretender::replace(cluster, 1);
-    let ticks = ticks_after(liar.last.0 + 1, cluster.now_ms() + ahead_ms);
-    assert!(liar.append(cluster, 2, liar.last.0 + 2, &ticks));
+    let [deadline, end] = ticks_after(liar.last.0 + 1, cluster.now_ms() + ahead_ms);
+    let term = liar.last.0 + 2;
+    assert!(liar.append(cluster, 2, term, &[deadline, end, LogRecord::blank(term)]));
     cluster.settled();
     cluster.start(3);
     for id in [2, 3] {

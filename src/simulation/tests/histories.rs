@@ -1,9 +1,14 @@
 //! A node goes back to a copy of its folder.
 
+use std::time::Duration;
+
 use aegis_ledger::{AuditEntry, Record as _, key, query};
 use aegis_simulation::cluster::{AGENTS, Cluster};
+use aegis_simulation::pretender::{LogRecord, Pretender};
 
-use crate::support::{WITNESS, begun, installs, seconds, set_seated, with_store};
+use crate::support::{
+    WITNESS, assert_tables_agree, begun, installs, seconds, set_seated, with_store,
+};
 
 /// Nodes 2 and 4 have a history in which `prop_1` is approved and certified. They are down. Nodes 1 and 3 have rejected it
 /// in another one.
@@ -145,6 +150,26 @@ fn unconfirmed_tables_do_not_make_a_seat_forget_its_history() {
         second["status"] == "rejected" && second["certified"] == false,
         "{second}"
     );
+}
+
+/// After a fork, an honest leader too can name a committed entry of the other history.
+#[test]
+fn a_commit_index_beyond_the_log_makes_no_node_skip_entries() {
+    let mut cluster = begun(Cluster::of(3));
+    let liar = Pretender::replace(&mut cluster, 3);
+    let ((earlier, index), term) = (liar.last, liar.last.0 + 1);
+    for (stamped, claimed) in [(term, earlier), (term + 1, term)] {
+        let records = [LogRecord::blank(stamped)];
+        let is_taken =
+            liar.append_committed(&mut cluster, 2, term, &records, (claimed, index + 10));
+        assert_eq!(is_taken, stamped == term);
+        cluster.run_for(Duration::from_millis(100));
+        assert_eq!(cluster.status(2).unwrap()["applied_index"], index);
+    }
+    cluster.kill(3);
+    cluster.start_all();
+    cluster.fill(2, 12);
+    assert_tables_agree(&mut cluster);
 }
 
 /// Node 3 loses 20 entries that it has acknowledged.
