@@ -99,7 +99,7 @@ impl Pages {
                 Err(error) => problem_response(&problem_of(error)),
             };
         }
-        let api = OwnRoutes {
+        let mut api = OwnRoutes {
             routes: self.routes.clone(),
             head,
         };
@@ -109,15 +109,23 @@ impl Pages {
                 |logo| (logo.headers(), logo.bytes).into_response(),
             );
         }
+        let query = api.head.uri.query().unwrap_or_default().to_owned();
         let asked = BrowserRequest {
             path: &path,
-            query: api.head.uri.query().unwrap_or_default(),
+            query: &query,
             reader: agent.as_ref().map(aegis_ledger::AgentId::as_str),
             signs: false,
             form: form.as_deref(),
             language: language_of(&api.head),
         };
-        match aegis_web::respond(&api, asked).await {
+        let mut page = aegis_web::respond(&api, asked).await;
+        // The page's reads have brought this node up to date, so it may know only now that the reader has left.
+        if agent.is_some() && session::read_pass(&self.edge, &api.head).await.is_none() {
+            api.head.extensions.remove::<PageReader>();
+            let reader = None;
+            page = aegis_web::respond(&api, BrowserRequest { reader, ..asked }).await;
+        }
+        match page {
             Some(page) => respond(reply_of(page)),
             None => self.no_route(api.head).await,
         }

@@ -186,7 +186,19 @@ fn is_proposal(id: &str) -> bool {
 }
 
 /// The page of an approval, of an open proposal, or of a result.
-async fn about_proposal(api: &dyn Api, mut shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
+async fn about_proposal(api: &dyn Api, shell: Shell, id: &str) -> Result<HtmlPage, ApiError> {
+    match about_present_state(api, shell.clone(), id).await {
+        // Voting has ended between two of the page's reads.
+        Err(error) if error.status == 409 => about_present_state(api, shell, id).await,
+        page => page,
+    }
+}
+
+async fn about_present_state(
+    api: &dyn Api,
+    mut shell: Shell,
+    id: &str,
+) -> Result<HtmlPage, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
     shell.visit(api, proposal.core.space.as_ref()).await?;
     if proposal.r#type == ProposalType::Approval && proposal.state.ballots_deleted.is_none() {
