@@ -1,8 +1,7 @@
 //! The administrators appoint the same seats as a new committee, and repeat the command until it has taken effect.
 
-use std::fs;
-
-use aegis_ledger::{Founding, FoundingFile};
+use aegis_client::trusted::read_foundings;
+use aegis_ledger::Founding;
 
 use crate::cluster::Cluster;
 use crate::world::ProcessId;
@@ -43,12 +42,11 @@ impl Appointment {
             self.advance(cluster, 1).then_some(())
         });
         let since = cluster.shown(1, "/committee", |it| it["epoch"] == 1)["since"].clone();
-        let written =
-            (1..=self.attempts).filter_map(|it| fs::read(cluster.world.path(file(it))).ok());
-        let mut foundings = written.map(|bytes| {
-            let file: FoundingFile = serde_json::from_slice(&bytes).unwrap();
-            Founding::read(&cluster.genesis(), &file.statements).unwrap()
-        });
+        let files = (1..=self.attempts).map(|it| cluster.world.path(file(it)));
+        let written = Vec::from_iter(files.filter(|it| it.exists()));
+        let mut foundings = read_foundings(&written, &cluster.genesis())
+            .unwrap()
+            .into_iter();
         foundings.find(|it| since == it.committee.since.0).unwrap()
     }
 }

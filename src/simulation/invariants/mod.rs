@@ -49,7 +49,9 @@ impl fmt::Display for Invariant {
                 "a ballot that the seats hold counts, or the closing is contested"
             }
             Self::HonestNodesRun => "no node panics or ends, and no honest node is distrusted",
-            Self::Recovery => "the cluster works without one node, and after all faults",
+            Self::Recovery => {
+                "the cluster works without one node; after all faults, the doctor says so too"
+            }
             Self::KeyKept => "one seat cannot lock the signing key",
             Self::OrdersKept => {
                 "an export succeeds, and the orders to erase and delete are carried out"
