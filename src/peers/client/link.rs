@@ -7,7 +7,7 @@
 //!      |   \ failed                                  | lost, or going away
 //!      |    v                                        v
 //!      +-- Down <------------------------------------+
-//!       after a pause, or at once when the address changes
+//!       after a pause, or at once when the address changes or the peer returns
 //! ```
 
 use std::collections::BTreeMap;
@@ -223,6 +223,7 @@ impl LinkTask {
     /// Keeps the connection open until the peer is removed, which drops this task.
     async fn run(mut self) {
         loop {
+            let had_inbound = self.endpoint.inbound.contains(self.node);
             let ending = match self.dial().await {
                 Ok(connection) => self.hold(connection).await,
                 Err(ending) => {
@@ -232,7 +233,7 @@ impl LinkTask {
             };
             match ending {
                 LinkEnd::Moved => self.failures = 0,
-                LinkEnd::Failed(error) => self.pause(error).await,
+                LinkEnd::Failed(error) => self.pause(error, had_inbound).await,
             }
         }
     }
@@ -294,9 +295,12 @@ impl LinkTask {
         ending
     }
 
-    /// Publishes the reason why the connection is down, and waits before the next attempt.
-    async fn pause(&mut self, error: LinkError) {
+    /// Publishes the reason why the connection is down, and waits before the next attempt. `had_inbound` says whether the
+    /// peer was connected to this node when the last attempt began.
+    async fn pause(&mut self, error: LinkError, had_inbound: bool) {
         let kind = error.kind();
+        // Two nodes that refuse each other's greeting would otherwise end each other's pauses for ever.
+        let was_away = !had_inbound && kind == FailureKind::Connect;
         self.endpoint
             .observer
             .failed(Some(self.node), Direction::Outbound, kind);
@@ -309,7 +313,9 @@ impl LinkTask {
         }
         self.set_phase(LinkPhase::Down, Some(Arc::new(error)));
         tokio::select! {
+            biased;
             () = address_changed(&mut self.address) => self.failures = 0,
+            () = self.endpoint.inbound.wait_for(peer, true), if was_away => self.failures = 0,
             () = tokio::time::sleep(delay) => {}
         }
     }

@@ -66,6 +66,23 @@ async fn a_client_connects_once_an_unreachable_peer_has_a_new_address() {
 }
 
 #[tokio::test]
+async fn a_client_connects_once_an_unreachable_peer_has_connected_to_it() {
+    let mut cluster = TestCluster::new([1, 2]);
+    cluster.limits.backoff = FOR_EVER;
+    let endpoint = cluster.endpoint_as(identity(2));
+    let own_server = serve(endpoint.clone(), "127.0.0.1:0".parse().unwrap()).await;
+    let (peers, port) = (Peers::new(endpoint.into()), vacant());
+    peers.set_address(node(1), port.address.into());
+    call(&peers).await.unwrap_err();
+
+    let _server = cluster.serve_at(1, port.address).await;
+    let returned = cluster.peers_to(1, &own_server);
+    let greeted = returned.call(node(2), ECHO, "x".into(), LONG).await;
+    greeted.unwrap();
+    call(&peers).await.unwrap();
+}
+
+#[tokio::test]
 async fn host_names_are_resolved() {
     let cluster = TestCluster::new([1, 2]);
     let server = cluster.serve(1).await;
