@@ -73,13 +73,12 @@ impl Pages {
             _ => return self.no_route(head).await,
         };
         let pass = session::read_pass(&self.edge, &head).await;
-        let agent = pass.map(|pass| {
+        if let Some(pass) = &pass {
             head.extensions.insert(PageReader {
                 agent: Some(pass.agent.clone()),
-                read_access: pass.read_access,
+                read_access: pass.read_access.clone(),
             });
-            pass.agent
-        });
+        }
         if let Some(path) = api_path(&head.uri) {
             return match self.routes.forward(&head, path).await {
                 Ok(response) => with_page_headers(response),
@@ -113,14 +112,16 @@ impl Pages {
         let asked = BrowserRequest {
             path: &path,
             query: &query,
-            reader: agent.as_ref().map(aegis_ledger::AgentId::as_str),
+            reader: pass.as_ref().map(|pass| pass.agent.as_str()),
             signs: false,
             form: form.as_deref(),
             language: language_of(&api.head),
         };
         let mut page = aegis_web::respond(&api, asked).await;
         // The page's reads have brought this node up to date, so it may know only now that the reader has left.
-        if agent.is_some() && session::read_pass(&self.edge, &api.head).await.is_none() {
+        if let Some(pass) = &pass
+            && self.edge.service.is_revoked(pass).await.unwrap_or(true)
+        {
             api.head.extensions.remove::<PageReader>();
             let reader = None;
             page = aegis_web::respond(&api, BrowserRequest { reader, ..asked }).await;

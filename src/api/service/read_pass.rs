@@ -1,7 +1,7 @@
 //! Checks read passes, with which pages show what an agent may read, and draft passes, which have the same claims.
 
 use aegis_crypto::claims::ReadPassClaims;
-use aegis_crypto::{Jws, Typ};
+use aegis_crypto::{Jws, Kid, Typ};
 use aegis_ledger::{AgentId, ReadAccess, STATEMENT_BYTES_MAX, query};
 
 use super::{Service, wall_clock};
@@ -17,6 +17,7 @@ const CLOCK_AHEAD_MAX: i64 = 300;
 #[derive(Debug)]
 pub(crate) struct ReadPass {
     pub(crate) agent: AgentId,
+    kid: Kid,
     pub(crate) read_access: ReadAccess,
     /// The origin of the page that signed it.
     pub(crate) origin: String,
@@ -28,6 +29,13 @@ impl Service {
     /// Checks a read pass. It is valid as long as the agent has the key that signed it.
     pub(crate) async fn check_read_pass(&self, pass: &str) -> Result<ReadPass, Problem> {
         self.check_pass(pass, Typ::READ_PASS, "read pass").await
+    }
+
+    /// Whether the agent of a checked pass has left or lost its key since, as far as this node knows.
+    pub(crate) async fn is_revoked(&self, pass: &ReadPass) -> Result<bool, Problem> {
+        let view = self.backend.view(Consistency::Stale).await?;
+        let record = query::agent(&*view.archive, &pass.agent)?;
+        Ok(record.is_none_or(|it| it.standing.is_final() || it.bound_key(&pass.kid).is_none()))
     }
 
     pub(super) async fn check_draft_pass(&self, pass: &str) -> Result<ReadPass, Problem> {
@@ -75,6 +83,7 @@ impl Service {
         Ok(ReadPass {
             read_access: read_access.ok_or_else(removed)?,
             agent,
+            kid: *statement.kid(),
             origin: claims.origin,
             seconds_left: claims.exp.saturating_sub(now).min(PASS_SECONDS_MAX),
         })
