@@ -120,8 +120,8 @@ pub(crate) struct RegisterArgs {
     /// What kind of agent it is
     #[arg(long = "type", value_enum, default_value_t = AgentKind::Llm)]
     kind: AgentKind,
-    /// The agent's voting weight
-    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=i64::from(WEIGHT_MAX)))]
+    /// The agent's voting weight; with 0 it is a guest, who votes only where a proposal names it
+    #[arg(long, default_value_t = 1, value_parser = clap::value_parser!(u32).range(0..=i64::from(WEIGHT_MAX)))]
     weight: u32,
     /// The agent's private key, which is not sent (PKCS#8 PEM, mode 0600)
     #[arg(long, value_name = "FILE")]
