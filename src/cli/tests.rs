@@ -256,7 +256,7 @@ fn a_committee_has_a_seat_for_each_node() {
     let path = dir.to_str().unwrap();
     let (exit, out, err) = aegis(&["init", "--dir", path, "--committee"]);
     assert_eq!((exit, err.as_str()), (Exit::Done, ""));
-    assert!(out.contains("node 4, a witness; copy it to"), "{out}");
+    assert!(out.contains("node 4, a witness; move it to"), "{out}");
     assert!(
         out.contains(
             "A committee of 4 tolerates 1 dishonest member (n = 4, f = 1): a certificate needs 3"

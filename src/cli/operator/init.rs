@@ -220,7 +220,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         .filter(|node| folder.node(node.id).exists())
         .map(|node| {
             let part = if node.is_witness() { ", a witness" } else { "" };
-            let what = format!("node {}{part}; copy it to {}", node.id, node.host);
+            let what = format!("node {}{part}; move it to {}", node.id, node.host);
             (folder.node(node.id), what)
         });
     let rows = files.chain(nodes);

@@ -84,9 +84,9 @@ impl Levels {
         let current = self.current();
         let next = self.after(current);
         let (mut kept_back, mut rises_in) = self.outlook(next.unwrap_or(self.known).number());
-        if next.is_none() {
-            // There is no next level yet. But an operator may already hold the level, before the nodes get a version
-            // that supports the next one.
+        if next.is_none() || self.is_being_founded() {
+            // There is no next level yet, or it waits only for a leader. But an operator may already hold the level, before
+            // the nodes get a version that supports the next one.
             kept_back.retain(|blocker| blocker.reason == Hindrance::Holds);
             rises_in = None;
         }

@@ -36,6 +36,16 @@ fn every_node_shows_the_state_of_the_members() {
 }
 
 #[test]
+fn the_first_node_of_a_new_cluster_misses_only_the_other_nodes() {
+    let mut cluster = Cluster::of(3);
+    cluster.start(1);
+    cluster.until("the node answers", |cluster| cluster.status(1));
+    cluster.finding("no_leader");
+    let report = cluster.doctor().to_string();
+    assert!(!report.contains("level_kept_back"), "{report}");
+}
+
+#[test]
 fn impossible_leadership_transfers_are_refused() {
     let mut cluster = begun(Cluster::of(3));
     for to in [json!(9), json!(0), json!(-1), json!("2"), json!(null)] {

@@ -465,7 +465,7 @@ fn next_steps(
         }
     };
     format!(
-        "\nCopy the node's folder to {}, start the node there, and add it to the cluster:\n  {}\n  {join}",
+        "\nMove the node's folder to {}, start the node there, and add it to the cluster:\n  {}\n  {join}",
         plain(&node.host),
         start_command(folder, node).unwrap_or_default(),
     )
