@@ -9,9 +9,11 @@
 //! processes. The test lives for one week, or for as many as begin within `AEGIS_LIFE_MINUTES`. See `make life`.
 
 mod activities;
+mod deletions;
 mod driver;
 mod federation;
 mod group;
+mod meetings;
 mod mirrors;
 mod proofs;
 mod record;
@@ -50,11 +52,13 @@ async fn an_upgraded_cluster_keeps_its_promises_through_all_features_and_faults(
         next_week(&mut site, &group).await;
         live_through_faults(&mut site, &group, &mut driver).await;
         check(&site, &group, &mut auditor).await;
+        deletions::record_export(&group).await;
         if Instant::now() >= end {
             break;
         }
     }
     next_week(&mut site, &group).await;
+    deletions::assert_ballots_are_deleted(&group).await;
     group.record.check_everything_again();
     check(&site, &group, &mut auditor).await;
 }

@@ -2,17 +2,16 @@
 //! HTTP.
 
 use std::fs;
-use std::io::{BufRead as _, BufReader, Write as _};
 use std::process::{Command, Stdio};
 
 use serde_json::{Value, json};
+use tokio::io::{AsyncBufReadExt as _, AsyncWriteExt as _, BufReader};
 
 use crate::approvals::answer;
 use crate::cluster::{Cluster, aegis_ok, bin, eventually};
 use crate::examples::Dev;
 use crate::four::Four;
 use crate::monitoring::project;
-use crate::running::Running;
 
 /// Runs a program in `tests/clients` to its end, and returns its output.
 fn run(command: &mut Command) -> String {
@@ -59,49 +58,56 @@ fn a_guarded_call_reaches_the_server_once_and_only_with_its_approval() {
     assert_eq!(run(python().arg("proxy.py").args(arguments)), output);
 }
 
+/// Returns a policy in which a rule guards the tool `pay` of a server that logs its calls.
+pub fn bank_policy(rule: &str) -> String {
+    let command = json!(["node", project("tests/clients/logging-server.mjs")]);
+    format!("server = 'bank'\ncommand = {command}\n[tools.pay]\nrule = '{rule}'")
+}
+
 /// Starts a proxy, calls `pay` through it, and returns the text of the result.
-fn pay(four: &Four) -> String {
-    let mut proxy = Command::new(bin());
-    proxy.args(
-        "mcp proxy --policy bank.toml --agent bot --key bot.pem --genesis c/genesis.json"
-            .split(' '),
-    );
-    proxy.args([
-        "--allow-public",
-        "--wait",
-        "1s",
-        "--endpoint",
-        &four.endpoints().join(","),
-    ]);
-    proxy
-        .current_dir(four.path(""))
-        .stdin(Stdio::piped())
-        .stdout(Stdio::piped());
-    let mut proxy = Running(proxy.spawn().unwrap());
+pub async fn call_pay(proxy: Command, payee: &str) -> Result<String, String> {
+    let mut proxy = tokio::process::Command::from(proxy);
+    let proxy = proxy.stdin(Stdio::piped()).stdout(Stdio::piped());
+    let mut proxy = proxy.kill_on_drop(true).spawn().unwrap();
     let host = json!({"protocolVersion": "2025-11-25", "capabilities": {}, "clientInfo": {"name": "test", "version": "1"}});
     for mut message in [
         json!({"id": 1, "method": "initialize", "params": host}),
         json!({"method": "notifications/initialized"}),
-        json!({"id": 2, "method": "tools/call", "params": {"name": "pay", "arguments": {"to": "ada"}}}),
+        json!({"id": 2, "method": "tools/call", "params": {"name": "pay", "arguments": {"to": payee}}}),
     ] {
         message["jsonrpc"] = "2.0".into();
-        writeln!(proxy.0.stdin.as_mut().unwrap(), "{message}").unwrap();
+        let (input, line) = (proxy.stdin.as_mut().unwrap(), format!("{message}\n"));
+        let written = input.write_all(line.as_bytes()).await;
+        written.map_err(|error| error.to_string())?;
     }
-    let result = BufReader::new(proxy.0.stdout.take().unwrap())
-        .lines()
-        .nth(1);
-    let result: Value = serde_json::from_str(&result.unwrap().unwrap()).unwrap();
-    result["result"]["content"][0]["text"]
-        .as_str()
-        .unwrap()
-        .to_owned()
+    let mut lines = BufReader::new(proxy.stdout.take().unwrap()).lines();
+    while let Some(line) = lines.next_line().await.unwrap() {
+        let answer: Value = serde_json::from_str(&line).unwrap();
+        if answer["id"] == 2 {
+            let text = answer["result"]["content"][0]["text"].as_str();
+            return text.map(str::to_owned).ok_or(line);
+        }
+    }
+    Err("the proxy has ended without an answer".to_owned())
+}
+
+/// Returns the id of the request for which a call waits.
+pub fn awaited_request(answer: &str) -> Option<&str> {
+    answer.split_once(" waits for ")?.0.rsplit(' ').next()
+}
+
+async fn pay(four: &Four) -> String {
+    let options = "--policy bank.toml --agent bot --key bot.pem --genesis c/genesis.json --allow-public --wait 1s";
+    let mut proxy = Command::new(bin());
+    proxy.args(["mcp", "proxy", "--endpoint", &four.endpoints().join(",")]);
+    proxy.args(options.split(' ')).current_dir(four.path(""));
+    call_pay(proxy, "ada").await.unwrap()
 }
 
 /// Lets an approver approve the call's request, for which the proxy must wait.
 async fn approve_payment(four: &Four, who: &str) {
-    let text = pay(four);
-    assert!(text.contains(" waits for "), "{text}");
-    let id = text.split(' ').nth(2).unwrap();
+    let text = pay(four).await;
+    let id = awaited_request(&text).expect(&text);
     answer(four, "approve", who, id);
     eventually("the approval is certified", || {
         let shown = four.ask(&["-o", "json", "approvals", "show", id]);
@@ -128,16 +134,14 @@ async fn the_proxy_asks_again_after_an_approver_has_left_and_after_a_restore() {
     ]);
     four.ok(&["space", "group", "ops", "a", "b", "c"]);
     four.ok(&["act", "set-approval-rule", "payments", "ops", "1"]);
-    let command = json!(["node", project("tests/clients/logging-server.mjs")]);
-    let policy = format!("server = 'bank'\ncommand = {command}\n[tools.pay]\nrule = 'payments'");
-    fs::write(four.path("bank.toml"), policy).unwrap();
+    fs::write(four.path("bank.toml"), bank_policy("payments")).unwrap();
 
     approve_payment(&four, "a").await;
     four.ok(&["agent", "remove", "a", "--registrar-key", &registrar]);
     approve_payment(&four, "b").await;
     let snapshot = four.path("snapshot");
     four.ok(&["snapshot", "save", &snapshot]);
-    assert_eq!(pay(&four), "paid");
+    assert_eq!(pay(&four).await, "paid");
 
     let keys = four.lose_everything(&[1, 2, 3, 4], 1);
     four.restore(&snapshot, &keys);
@@ -150,7 +154,7 @@ async fn the_proxy_asks_again_after_an_approver_has_left_and_after_a_restore() {
             .count()
     };
     assert_eq!(calls(), 1);
-    assert_eq!((pay(&four), calls()), ("paid".to_owned(), 2));
+    assert_eq!((pay(&four).await, calls()), ("paid".to_owned(), 2));
 }
 
 #[test]

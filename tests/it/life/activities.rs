@@ -1,16 +1,19 @@
 //! The things that the group does. Each function uses one feature from beginning to end, and checks the result.
 
 use std::cell::Cell;
+use std::collections::BTreeSet;
 use std::fs::{self, File};
 use std::process::Command;
 
+use futures::future::LocalBoxFuture;
 use serde_json::{Value, json};
 
 use super::group::Group;
 use super::record::contains;
 use super::shell::{Shell, retry, text};
 use super::words::{PRIVATE, erased_word};
-use super::{federation, step};
+use super::{deletions, federation, meetings, step};
+use crate::tools;
 
 /// Runs all activities side by side, again and again, until `end` is ready. Then each of them finishes what it has begun,
 /// so each completes at least once.
@@ -22,38 +25,37 @@ pub async fn run_until(group: &Group, end: impl Future<Output = ()>) {
             has_ended.set(true);
         },
         futures::future::join_all([
-            Box::pin(repeat("drafts", draft, group, has_ended))
-                as futures::future::LocalBoxFuture<_>,
-            Box::pin(repeat("elections", election, group, has_ended)),
-            Box::pin(repeat("secret votes", secret_vote, group, has_ended)),
-            Box::pin(repeat("standing votes", standing_vote, group, has_ended)),
-            Box::pin(repeat("approvals", approval, group, has_ended)),
-            Box::pin(repeat("seals", seal, group, has_ended)),
-            Box::pin(repeat(
-                "federated votes",
-                federation::vote,
-                group,
-                has_ended
-            )),
-            Box::pin(repeat("pieces of advice", advice, group, has_ended)),
-            Box::pin(repeat("erasures", erasure, group, has_ended)),
+            repeat("drafts", draft, group, has_ended),
+            repeat("elections", election, group, has_ended),
+            repeat("secret votes", secret_vote, group, has_ended),
+            repeat("standing votes", standing_vote, group, has_ended),
+            repeat("approvals", approval, group, has_ended),
+            repeat("tool calls", tool_call, group, has_ended),
+            repeat("seals", seal, group, has_ended),
+            repeat("federated votes", federation::vote, group, has_ended),
+            repeat("meetings", meetings::hold, group, has_ended),
+            repeat("pieces of advice", advice, group, has_ended),
+            repeat("erasures", erasure, group, has_ended),
+            repeat("deleted spaces", deletions::delete_space, group, has_ended),
         ])
     );
     step(format_args!("completed {}", completed.join(", ")));
 }
 
-async fn repeat(
-    name: &str,
-    activity: impl AsyncFn(&Group),
-    group: &Group,
-    has_ended: &Cell<bool>,
-) -> String {
-    let mut count = 0;
-    while count == 0 || !has_ended.get() {
-        activity(group).await;
-        count += 1;
-    }
-    format!("{count} {name}")
+fn repeat<'a>(
+    name: &'a str,
+    activity: impl AsyncFn(&Group) + 'a,
+    group: &'a Group,
+    has_ended: &'a Cell<bool>,
+) -> LocalBoxFuture<'a, String> {
+    Box::pin(async move {
+        let mut count = 0;
+        while count == 0 || !has_ended.get() {
+            activity(group).await;
+            count += 1;
+        }
+        format!("{count} {name}")
+    })
 }
 
 /// Two residents edit a draft at once, on any nodes. Its proposal has both edits.
@@ -205,6 +207,30 @@ async fn approval(group: &Group) {
         assert_eq!(output, format!("paid by {PRIVATE}"));
     }
     group.record.add(path, json!({"status": "used"}));
+}
+
+/// A model repeats a call through the proxy until it has the result. Each approval lets at most one call through.
+async fn tool_call(group: &Group) {
+    let (model, payee) = (&group.model, group.private_title("The plumber"));
+    fs::write(model.path("bank.toml"), tools::bank_policy("pay")).unwrap();
+    let mut approved = BTreeSet::new();
+    retry(async || {
+        let proxy = model.command("mcp proxy --policy bank.toml --wait 1s");
+        let answer = tools::call_pay(proxy, &payee).await?;
+        if let Some(request) = tools::awaited_request(&answer)
+            && approved.insert(request.to_owned())
+        {
+            group.approve(request).await;
+        }
+        (answer == "paid").then_some(()).ok_or(answer)
+    })
+    .await;
+    let calls = fs::read_to_string(model.path("calls")).unwrap();
+    let calls = calls.matches(&json!(payee).to_string()).count();
+    assert!(
+        (1..=approved.len()).contains(&calls),
+        "{calls} calls with {approved:?}"
+    );
 }
 
 /// The seats sign a file together, and OpenSSH accepts the signature.

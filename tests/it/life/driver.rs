@@ -188,12 +188,11 @@ pub async fn restore(site: &mut Site, group: &Group) {
     for file in ["backup.snapshot", "backup.drafts"] {
         fs::remove_file(operator.path(file)).unwrap();
     }
-    let repeated = report["repeated_votes"].as_array().unwrap();
-    group
-        .record
-        .forget_losses(&repeated.iter().map(text).collect::<Vec<_>>());
 
     site.start_nodes(&nodes).await;
+    let repeated = report["repeated_votes"].as_array().unwrap();
+    let repeated = Vec::from_iter(repeated.iter().map(text));
+    group.record.forget_losses(operator, &repeated).await;
     site.start_registrar();
     group.finish_open_votes().await;
     federation::join(group).await;

@@ -8,7 +8,7 @@ use tokio::sync::Mutex;
 use super::record::{Record, contains};
 use super::shell::{Shell, text};
 use super::words::{PRIVATE, PUBLIC};
-use super::{federation, step};
+use super::{federation, meetings, step};
 
 pub const SPACE: &str = "thistlewick-house";
 const RESIDENTS: [&str; 5] = ["Olga", "Zoë", "Kwame", "Mia", "Jürgen"];
@@ -19,6 +19,8 @@ pub struct Group {
     /// The first resident owns the space.
     pub residents: Vec<Shell>,
     pub deciders: Vec<Shell>,
+    /// A guest of the space, who calls tools.
+    pub model: Shell,
     pub record: Record,
     /// This is locked while a draft or a comment may be on only one node.
     pub replication: Mutex<()>,
@@ -26,10 +28,13 @@ pub struct Group {
 }
 
 impl Group {
-    /// Creates the space with its members, its rule for approvals and its signers.
+    /// Creates the space with its members, its rules and its signers.
     pub async fn found(operator: &Shell) -> Self {
         step("found the group");
+        operator.ok(&format!("space create {SPACE}")).await;
+        let guest = "--type system --weight 0";
         let mut group = Self {
+            model: register(operator, SPACE, "Model", guest).await,
             operator: operator.clone(),
             residents: Vec::new(),
             deciders: Vec::new(),
@@ -42,9 +47,10 @@ impl Group {
                 .deciders
                 .push(operator.of_agent(id, id, "default").await);
         }
-        operator.ok(&format!("space create {SPACE}")).await;
         for name in RESIDENTS {
-            let resident = group.register(name).await;
+            let resident = register(operator, SPACE, name, "--type human").await;
+            let fields = json!({"agent_id": resident.id});
+            group.record.add(format!("/agents/{}", resident.id), fields);
             group.residents.push(resident);
         }
         let (owner, approvers) = (&group.residents[0], ids(&group.residents[1..4]));
@@ -56,6 +62,9 @@ impl Group {
             ))
             .await;
         owner.ok("act set-approval-rule pay treasurers 2").await;
+        let retention = format!("act set-ballot-retention {SPACE} --days 7");
+        owner.ok(&retention).await;
+        meetings::adopt_rules(&group).await;
 
         group
             .create_signer("minutes", &format!("--kind file --need 2 --of {approvers}"))
@@ -67,17 +76,6 @@ impl Group {
         group.create_signer(federation::BODY, &body).await;
         federation::join(&group).await;
         group
-    }
-
-    async fn register(&self, name: &str) -> Shell {
-        let keys = format!("--key keys/{name}.pem --registrar-key c/operator/registrar.pem");
-        let register =
-            format!("--space {SPACE} agent register --type human --name '{name} {PRIVATE}' {keys}");
-        self.operator.ok(&format!("keygen keys/{name}.pem")).await;
-        let id = text(&self.operator.json(&register).await["agent_id"]);
-        self.record
-            .add(format!("/agents/{id}"), json!({"agent_id": id}));
-        self.operator.of_agent(&id, name, SPACE).await
     }
 
     async fn create_signer(&self, name: &str, options: &str) {
@@ -197,6 +195,22 @@ impl Group {
         let has_ended = async || person.get(&path).await["status"] != "voting";
         person.once(command, has_ended).await;
     }
+}
+
+/// Registers an agent with a new key, and returns its shell.
+pub async fn register(operator: &Shell, space: &str, name: &str, options: &str) -> Shell {
+    let keys = format!("--key keys/{name}.pem --registrar-key c/operator/registrar.pem");
+    let (full_name, path) = (
+        format!("{name} {PRIVATE}"),
+        format!("/agents?space={space}"),
+    );
+    let register = format!("--space {space} agent register {options} --name '{full_name}' {keys}");
+    operator.ok(&format!("keygen keys/{name}.pem")).await;
+    let agent = operator
+        .create(&register, &path, &json!({"name": full_name}))
+        .await;
+    let id = text(&agent["agent_id"]);
+    operator.of_agent(&id, name, space).await
 }
 
 async fn has_voted(voter: &Shell, proposal: &str) -> bool {

@@ -20,8 +20,12 @@ impl Auditor {
         let committees = committees(operator).await;
         for proposal in operator.proposals("limit=1000").await {
             let id = text(&proposal["proposal_id"]);
-            if proposal["certified"] == true && self.verified.insert(id.clone()) {
-                verify_decision(operator, &id, proposal["title"] == "(erased)", &committees).await;
+            // A restore cancels the open vote of a meeting, and its certificate then stays hidden with its answers.
+            let is_hidden = proposal["status"] == "cancelled" && proposal["in_meeting"].is_object();
+            if proposal["certified"] == true && !is_hidden && self.verified.insert(id.clone()) {
+                let has_bundle =
+                    proposal["title"] != "(erased)" && proposal["ballots_deleted"].is_null();
+                verify_decision(operator, &id, has_bundle, &committees).await;
             }
         }
         for bundle in site
@@ -79,7 +83,7 @@ async fn committees(auditor: &Shell) -> String {
     options
 }
 
-async fn verify_decision(auditor: &Shell, id: &str, is_erased: bool, committees: &str) {
+async fn verify_decision(auditor: &Shell, id: &str, has_bundle: bool, committees: &str) {
     auditor
         .save(&format!("proposals certificate {id}"), "certificate")
         .await;
@@ -87,7 +91,7 @@ async fn verify_decision(auditor: &Shell, id: &str, is_erased: bool, committees:
         .run(&format!("verify certificate {committees}"))
         .await
         .expect(id);
-    if !is_erased {
+    if has_bundle {
         auditor
             .save(&format!("proposals bundle {id} --justifications"), "bundle")
             .await;

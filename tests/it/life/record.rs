@@ -10,10 +10,11 @@ use super::step;
 #[derive(Default)]
 pub struct Record {
     writes: RefCell<Vec<Write>>,
-    /// The numbers of writes before the last check, the present week and the last backup.
+    /// The numbers of writes before the last check, the present week, the last backup and the last export.
     checked: Cell<usize>,
     due: Cell<usize>,
     backed_up: Cell<usize>,
+    exported: Cell<usize>,
 }
 
 /// The answer at `path` must contain an object with these `fields` for ever.
@@ -73,12 +74,17 @@ impl Record {
         self.backed_up.set(self.len());
     }
 
+    pub fn mark_export(&self) {
+        self.exported.set(self.len());
+    }
+
     /// Forgets what a restore says that it loses: the writes after the backup began, and the ballots of the secret votes
-    /// that it repeats.
-    pub fn forget_losses(&self, repeated_votes: &[String]) {
-        let lost = self.len() - self.backed_up.get();
+    /// that it repeats. This loss is the planted fault that the check for missing writes must find.
+    pub async fn forget_losses(&self, reader: &Shell, repeated_votes: &[String]) {
+        let lost = self.missing(reader, self.backed_up.get()).await.len();
+        assert!(lost > 0, "the check has not noticed the loss");
         step(format_args!(
-            "{lost} writes came after the backup, and {repeated_votes:?} are repeated"
+            "{lost} writes are lost, and {repeated_votes:?} are repeated"
         ));
         let mut writes = self.writes.borrow_mut();
         writes.truncate(self.backed_up.get());
@@ -94,27 +100,40 @@ impl Record {
 
     /// Looks for each write since the last check.
     pub async fn assert_nothing_is_missing(&self, reader: &Shell) {
-        let writes = self.writes.borrow()[self.checked.replace(self.len())..].to_vec();
-        for Write { path, fields, .. } in &writes {
+        let first = self.checked.replace(self.len());
+        let missing = self.missing(reader, first).await;
+        assert!(missing.is_empty(), "{missing:#?}");
+        step(format_args!("found {} writes", self.len() - first));
+    }
+
+    /// Describes the writes from this one on that the cluster lacks. Only exported ballots may be deleted.
+    async fn missing(&self, reader: &Shell, first: usize) -> Vec<String> {
+        let writes = self.writes.borrow()[first..].to_vec();
+        let mut missing = Vec::new();
+        for (number, Write { path, fields, .. }) in (first..).zip(&writes) {
             let answer = reader.get(path).await;
-            assert!(
-                contains(&answer, fields),
-                "{path} has lost {fields}: {answer}"
-            );
+            let is_exported = number < self.exported.get() && answer["code"] == "ballots_deleted";
+            if !is_exported && !contains(&answer, fields) {
+                missing.push(format!("{path} has lost {fields}: {answer}"));
+            }
         }
-        step(format_args!("found {} writes", writes.len()));
+        missing
     }
 }
 
-/// Whether there is an object with these fields anywhere in a value.
 pub fn contains(value: &Value, fields: &Value) -> bool {
+    find(value, fields).is_some()
+}
+
+/// Returns an object with these fields from anywhere in a value.
+pub fn find<'v>(value: &'v Value, fields: &Value) -> Option<&'v Value> {
     let mut wanted = fields.as_object().unwrap().iter();
     match value {
-        Value::Array(items) => items.iter().any(|item| contains(item, fields)),
-        Value::Object(object) => {
-            wanted.all(|(name, field)| object.get(name) == Some(field))
-                || object.values().any(|member| contains(member, fields))
+        Value::Array(items) => items.iter().find_map(|item| find(item, fields)),
+        Value::Object(object) if wanted.all(|(name, it)| object.get(name) == Some(it)) => {
+            Some(value)
         }
-        _ => false,
+        Value::Object(object) => object.values().find_map(|member| find(member, fields)),
+        _ => None,
     }
 }

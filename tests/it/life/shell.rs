@@ -9,6 +9,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::Value;
 
+use super::record::{contains, find};
 use super::step;
 use crate::cluster::{bin, client, read};
 use crate::running::Running;
@@ -106,7 +107,7 @@ impl Shell {
     }
 
     /// Splits the arguments of `aegis` at spaces, except within single quotes.
-    fn command(&self, line: &str) -> Command {
+    pub fn command(&self, line: &str) -> Command {
         let mut command = Command::new(bin());
         for (number, part) in line.split('\'').enumerate() {
             match number % 2 {
@@ -132,6 +133,7 @@ impl Shell {
         let output = output.expect(line).unwrap();
         let [stdout, stderr] = [output.stdout, output.stderr]
             .map(|bytes| String::from_utf8_lossy(&bytes).trim().to_owned());
+        assert_ne!(output.status.code(), Some(2), "aegis {line}: {stderr}");
         match output.status.success() {
             true => Ok(stdout),
             false => Err(format!(
@@ -157,6 +159,15 @@ impl Shell {
             },
         )
         .await
+    }
+
+    /// Runs a command [once](Self::once), and returns the object with these fields that it has added at a path.
+    pub async fn create(&self, line: &str, path: &str, fields: &Value) -> Value {
+        self.once(line, async || contains(&self.get(path).await, fields))
+            .await;
+        let answer = self.get(path).await;
+        let created = find(&answer, fields).cloned();
+        created.unwrap_or_else(|| panic!("after `{line}`, {path} lacks {fields}: {answer}"))
     }
 
     pub async fn json(&self, line: &str) -> Value {
