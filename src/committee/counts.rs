@@ -7,7 +7,8 @@ use std::sync::Arc;
 use aegis_crypto::Signatures;
 use aegis_ledger::query::{self, KnownKeys};
 use aegis_ledger::{
-    Archive, ArchiveError, Genesis, Ordinal, Outcome, ProposalNo, Recount, RecountError, Statement,
+    Archive, ArchiveError, ClosedVoting, Genesis, Ordinal, Outcome, ProposalNo, Recount,
+    RecountError, Statement,
 };
 
 use crate::inbox::AcceptedBallot;
@@ -43,7 +44,8 @@ impl Counts {
         }
     }
 
-    /// Counts a ballot, unless its round has ended with a closing up to `last_read`.
+    /// Counts a ballot, unless its round needs no check any more: its closing is one up to `last_read`, or it is certified.
+    /// The ledger may already have deleted the rows of such a round.
     pub(crate) fn add(
         &mut self,
         archive: &dyn Archive,
@@ -51,7 +53,9 @@ impl Counts {
         last_read: Ordinal,
     ) -> Result<(), ArchiveError> {
         let round = signed.ballot().round;
-        self.begin(archive, vote.proposal, round, last_read)?;
+        self.begin(archive, vote.proposal, round, |closed| {
+            closed.ordinal <= last_read || closed.certified_at.is_some()
+        })?;
         if let Some(count) = self.by_proposal.get_mut(&vote.proposal)
             && let Ok(recount) = &mut count.recount
             && let Err(error) = query::recount_next(
@@ -75,7 +79,7 @@ impl Counts {
         statement: &Statement,
     ) -> Result<Result<Recount, RecountError>, ArchiveError> {
         let no = statement.proposal;
-        self.begin(archive, no, statement.round, Ordinal(0))?;
+        self.begin(archive, no, statement.round, |_| false)?;
         let mut count = self.by_proposal.remove(&no).ok_or_else(|| ArchiveError {
             reason: format!("{no} was voted on but has no record of its opening"),
         })?;
@@ -110,13 +114,13 @@ impl Counts {
     }
 
     /// Begins to count the present round of a proposal, unless `round` or a later one is being counted, or the present
-    /// round has ended with a closing up to `last_read`.
+    /// round has a closing that `needs_no_check`.
     fn begin(
         &mut self,
         archive: &dyn Archive,
         no: ProposalNo,
         round: u32,
-        last_read: Ordinal,
+        needs_no_check: impl FnOnce(&ClosedVoting) -> bool,
     ) -> Result<(), ArchiveError> {
         if self
             .by_proposal
@@ -127,12 +131,8 @@ impl Counts {
         }
         self.by_proposal.remove(&no);
         let record = query::proposal(archive, no)?.map(|view| view.record);
-        let unread = record.filter(|it| {
-            it.closed
-                .as_ref()
-                .is_none_or(|closed| closed.ordinal > last_read)
-        });
-        if let Some(round) = unread.map(|record| record.round)
+        let unchecked = record.filter(|it| !it.closed.as_ref().is_some_and(needs_no_check));
+        if let Some(round) = unchecked.map(|record| record.round)
             && let Some(recount) = query::begin_recount(archive, &self.genesis, no)?
         {
             let recount = recount.map(|it| it.with_signatures(self.signatures.clone()));

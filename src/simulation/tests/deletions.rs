@@ -187,3 +187,35 @@ fn a_node_cannot_have_ballots_deleted_that_it_has_left_out_of_an_export() {
     let said = cluster.cli("audit verify --token-file a1.token").stderr;
     assert!(said.contains("a private or deleted space"), "{said}");
 }
+
+/// The node applies the ballots and their deletion at once, before its validator has counted them.
+#[test]
+fn a_seat_returns_after_the_ballots_that_it_missed_are_deleted() {
+    let mut cluster = Cluster::with_committee();
+    // The nodes clean their files only after the first order, so they keep the log for the node that is away.
+    cluster.set("storage.cleaning_interval_s", 30 * DAY.as_secs());
+    cluster.begin();
+    let erased = cluster.decide(1, WORD);
+    cluster.cli_ok(&format!("act erase-proposal {erased}"));
+    cluster.skip(8 * DAY);
+    cluster.logged(1, "erased texts were removed");
+
+    cluster.kill(4);
+    let missed = cluster.decide(1, "Roof");
+    cluster.certificate(1, &missed);
+    cluster.cli_ok("act set-ballot-retention default --days 7");
+    cluster.cli_ok("space export default --dir out");
+    cluster.cli_ok("space record-export default --dir out");
+    for status in ["waiting", "done"] {
+        cluster.skip(8 * DAY);
+        cluster.shown(1, "/erasures/erasure_2", |it| it["status"] == status);
+    }
+    // The leader's next attempt to reach the node then has all entries.
+    cluster.run_for(Duration::from_secs(1));
+
+    cluster.start(4);
+    assert_tables_agree(&mut cluster);
+    cluster.kill(3);
+    let later = cluster.decide(1, "Door");
+    cluster.certificate(1, &later);
+}
