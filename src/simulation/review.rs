@@ -177,6 +177,9 @@ fn check_count(
         .get(&proposal)
         .filter(|_| statement.round == 1);
     let is_secret = listed.iter().any(|it| it.choice.is_none());
+    let mut certified = cluster.invariants.signatures.certified.iter();
+    let is_repeated =
+        certified.any(|it| it.proposal == statement.proposal && it.round > statement.round);
     let is_right = statement.ballots_count == u64::try_from(counted.len()).unwrap()
         && match statement.outcome {
             outcome if is_in_club => foreseen.is_none_or(|is_approved| {
@@ -191,6 +194,10 @@ fn check_count(
             Outcome::Rejected => count("for") <= count("against"),
             Outcome::NoQuorum if is_secret => counted.len() < SECRET_BALLOTS_MIN,
             Outcome::NoQuorum => 2 * counted.len() <= AGENTS as usize,
+            // A restore repeats the secret votes that have no result.
+            Outcome::Cancelled => {
+                statement.incarnation != 0 && is_repeated && (is_secret || counted.is_empty())
+            }
             _ => false,
         };
     Invariant::OneResult.require(is_right, || {
