@@ -101,7 +101,9 @@ impl Recorder for LeaderRecorder {
         let is_behind = committed.saturating_sub(applied) > BEHIND_MAX;
         let leader = status
             .leader
-            .filter(|leader| *leader != status.id && !is_behind && raft.could_commit(*leader));
+            .filter(|leader| *leader != status.id && !is_behind && raft.could_commit(*leader))
+            // The leader of another history may be honest.
+            .filter(|_| comparisons.fork(raft).is_none());
         let due = due.borrow().map(|due| due.0);
         let now = LedgerTime(clock.now_ms());
         let voters = status.members.iter();

@@ -18,6 +18,9 @@ use crate::types::RawId;
 /// An offset is forgotten after this time, unless the peer reports its clock again.
 const OFFSET_LIFETIME: Duration = Duration::from_secs(10);
 
+/// A peer that runs reports its clock more often than this.
+const SILENT_AFTER: Duration = Duration::from_secs(5);
+
 /// A refusal is forgotten after this time. A leader repeats a refused append at least twice a second.
 const REFUSAL_LIFETIME: Duration = Duration::from_secs(2);
 
@@ -62,6 +65,10 @@ impl PeerClock {
     /// shows at once.
     fn now_ms(&self) -> u64 {
         self.clock_ms.saturating_add(millis(self.at.elapsed()))
+    }
+
+    fn accepts(&self, stamp_ms: u64, tolerance: Duration) -> bool {
+        stamp_ms <= self.now_ms().saturating_add(millis(tolerance))
     }
 }
 
@@ -139,17 +146,26 @@ impl ClockOffsets {
     /// are known to accept it. Such an entry could not be taken back, and would make ledger time jump in a later term.
     pub(crate) fn stamp(&self, other_voters: &[RawId], tolerance: Duration) -> Option<u64> {
         let stamp_ms = self.clock.now_ms();
-        let (mut accepting, mut is_refused) = (1, false);
-        for clock in other_voters
-            .iter()
-            .filter_map(|voter| self.clock_of(*voter))
-        {
-            match stamp_ms <= clock.now_ms().saturating_add(millis(tolerance)) {
-                true => accepting += 1,
-                false => is_refused = true,
-            }
-        }
-        (!is_refused || 2 * accepting > other_voters.len() + 1).then_some(stamp_ms)
+        let accepts = |voter: &RawId| Some(self.clock_of(*voter)?.accepts(stamp_ms, tolerance));
+        (!is_blocked(other_voters.iter().map(accepts))).then_some(stamp_ms)
+    }
+
+    /// Returns true if slow clocks would keep a leader with this node's time from committing. `followers` are the voters
+    /// besides that leader, whose own word does not count. `own` is this node.
+    pub(crate) fn block_leader(
+        &self,
+        followers: impl Iterator<Item = RawId>,
+        own: RawId,
+        tolerance: Duration,
+    ) -> bool {
+        let stamp_ms = self.clock.now_ms();
+        is_blocked(followers.map(|voter| {
+            let clock = self
+                .clock_of(voter)
+                .filter(|it| it.at.elapsed() < SILENT_AFTER);
+            let accepts = clock.map(|clock| clock.accepts(stamp_ms, tolerance));
+            accepts.or((voter == own).then_some(true))
+        }))
     }
 
     /// The median of the offsets of `peers` from this node's clock, in milliseconds. Returns `None` with fewer than two
@@ -181,6 +197,18 @@ impl ClockOffsets {
             .filter_map(|peer| self.offset_of(peer))
             .collect()
     }
+}
+
+/// Returns true if a follower refuses a timestamp, and too few are known to accept it. `None` stands for a silent follower.
+fn is_blocked(accepts: impl Iterator<Item = Option<bool>>) -> bool {
+    // The leader counts too.
+    let (mut voters, mut accepting, mut is_refused) = (1, 1, false);
+    for follower in accepts {
+        voters += 1;
+        accepting += usize::from(follower == Some(true));
+        is_refused |= follower == Some(false);
+    }
+    is_refused && 2 * accepting <= voters
 }
 
 /// Returns the median. With an even number of offsets, it is the middle value that is closer to zero. So a clock counts

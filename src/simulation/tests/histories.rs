@@ -152,6 +152,43 @@ fn unconfirmed_tables_do_not_make_a_seat_forget_its_history() {
     );
 }
 
+/// Both histories have a comparison at the same index, and two seats agree on the first one.
+#[test]
+fn a_seat_that_knows_of_a_fork_blames_no_leader() {
+    let applied = |cluster: &mut Cluster| cluster.status(1).unwrap()["applied_index"].clone();
+    let mut cluster = begun(Cluster::with_committee());
+    cluster.settled();
+    cluster.kill(3);
+    cluster.copy_folder(1);
+    cluster.fill(1, 3);
+    let before_comparison = applied(&mut cluster);
+    cluster.cli("cluster compare");
+    for id in [1, 2, WITNESS] {
+        cluster.kill(id);
+    }
+    cluster.set_back(1);
+    cluster.start(1);
+    cluster.start(3);
+    cluster.lead(1);
+    cluster.until("the second history is as long", |cluster| {
+        cluster.fill(1, 1);
+        (applied(cluster) == before_comparison).then_some(())
+    });
+    cluster.cli("cluster compare");
+    for id in [2, WITNESS] {
+        cluster.start(id);
+    }
+    for id in [2, WITNESS] {
+        cluster.raises(id, "history_forked");
+        cluster.raises(id, "tables_differ");
+    }
+    cluster.lead(3);
+    cluster.run_for(seconds(3));
+    for id in [2, WITNESS] {
+        assert!(!cluster.has_logged(id, "complains"), "node {id}");
+    }
+}
+
 /// After a fork, an honest leader too can name a committed entry of the other history.
 #[test]
 fn a_commit_index_beyond_the_log_makes_no_node_skip_entries() {

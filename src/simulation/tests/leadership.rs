@@ -7,7 +7,7 @@ use aegis_simulation::protocol::Disk;
 use aegis_simulation::world::Obstacle;
 use serde_json::{Value, json};
 
-use crate::support::{HOUR_MS, assert_tables_agree, begun, seconds, set_seated};
+use crate::support::{HOUR_MS, WITNESS, assert_tables_agree, begun, seconds, set_seated};
 
 const RESULTS: &str = "/proposals/prop_1/results";
 
@@ -167,6 +167,19 @@ fn c8_writes_resume_after_the_clock_of_the_leader_was_ahead() {
             .starts_with("2030-01-01T00:00"),
         "{status}"
     );
+}
+
+#[test]
+fn a_leader_is_not_blamed_if_the_only_other_voter_has_a_slow_clock() {
+    let mut cluster = begun(Cluster::with_committee());
+    cluster.open(1, "Overdue", 5);
+    cluster.settled();
+    cluster.kill(3);
+    cluster.set_clock(2, -10_000);
+    cluster.run_for(seconds(35));
+    cluster.set_clock(2, 0);
+    assert_eq!(cluster.metric(WITNESS, "aegis_nodes_distrusted"), Some(0));
+    cluster.certificate(2, "prop_1");
 }
 
 /// Only the distrusted node has the longest log, so only it could win an election.
