@@ -214,7 +214,6 @@ journeys! {
     members_write_a_proposal_together_and_ask_questions: "drafts.mjs",
     members_elect_a_board_and_hold_a_run_off: "election.mjs",
     a_member_proposes_a_large_amount_as_a_standing_vote: "standing.mjs",
-    an_author_reports_on_the_effect_of_a_decision: "outcomes.mjs",
     an_owner_gives_a_space_its_own_look: "look.mjs",
     members_recover_add_and_revoke_keys_and_share_a_browser: "devices.mjs",
     members_confirm_their_addresses_get_mail_and_unsubscribe: "mail.mjs",
@@ -248,6 +247,13 @@ async fn a_cooperative_runs_itself_for_a_year_while_nodes_fail() {
     for id in site.cluster.ids() {
         assert!(!read(&site.cluster.log(id)).contains("eyJ"), "node {id}");
     }
+}
+
+/// The journey installs a policy, which is possible only before the cluster's first proposal.
+#[tokio::test]
+async fn an_author_reports_on_the_effect_of_a_decision() {
+    let site = Site::start().await;
+    completes(&mut site.journey("outcomes.mjs"), &[]);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

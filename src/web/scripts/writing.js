@@ -10,13 +10,14 @@ const KEEP_AFTER_MS = 400;
 
 /**
  * Sends kept fields to the server, which shows them again. While the page is loading, the answer takes its place in the
- * history.
+ * history, unless the reader has touched the page. Then Back returns here, and must lead to the form.
  * @param {[string, string][]} fields
  */
 function resumeWriting(fields) {
   const form = Object.assign(document.createElement('form'), { method: 'post', action: '/propose' });
   form.append(...fields.map(([name, value]) => Object.assign(document.createElement('input'), { type: 'hidden', name, value })));
   document.body.append(form);
+  history.replaceState({ fields: [...fields.filter(([name]) => name !== 'change'), ['change', 'yes']] }, '');
   form.submit();
 }
 

@@ -42,6 +42,22 @@ process.once('uncaughtException', async (error) => {
   process.exit(1);
 });
 
+/** A control is shown before the script of its page has run. So every action waits until that page has loaded. */
+async function actOnlyOnLoadedPages() {
+  const page = await browser.newPage();
+  const locators = Object.getPrototypeOf(page.locator('html'));
+  for (const name of ['check', 'click', 'fill', 'selectOption']) {
+    const act = locators[name];
+    locators[name] = async function actWhenLoaded(...given) {
+      await this.waitFor({ state: 'attached' });
+      await this.page().waitForLoadState();
+      return act.apply(this, given);
+    };
+  }
+  await page.close();
+}
+await actOnlyOnLoadedPages();
+
 /** Opens a window with its own storage, like another device. */
 export async function openWindow(options = {}) {
   // Caddy signs the certificate of the site itself.

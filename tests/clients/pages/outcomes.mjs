@@ -23,7 +23,6 @@ await field('What effect do you expect?').fill('No <b>leaks</b> this winter');
 await field('Report on the effect after').fill('1s');
 await press('Check before you open it');
 assert.match(await textOf('#settings'), /Expected effect No <b>leaks<\/b> this winter Report after 1 second/);
-await page.waitForLoadState();
 await press('Open voting');
 await page.waitForURL(/\/prop_\d+$/);
 const roof = page.url();

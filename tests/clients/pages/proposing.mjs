@@ -12,13 +12,7 @@ const [ann, omar, yuki] = await Promise.all([
   addMember(space, '山田 雪', { role: 'owner' }),
 ]);
 const { page } = ann;
-// A button is shown before the page's script has run.
-const press = async (name, on = page) => {
-  const button = on.getByRole('button', { name, exact: true });
-  await button.waitFor();
-  await on.waitForLoadState();
-  await button.click();
-};
+const press = (name, on = page) => on.getByRole('button', { name, exact: true }).click();
 const check = () => press('Check before you open it');
 const field = (label) => page.getByLabel(label, { exact: true });
 async function checked() {
@@ -26,11 +20,6 @@ async function checked() {
   // The page's script changes the history while it loads, which could cancel a step back.
   await page.waitForLoadState();
 }
-const returnToForm = async () => {
-  await press('Change it');
-  await field('Title').waitFor();
-  await page.waitForLoadState();
-};
 const signed = async (name) => {
   await press(name);
   await page.waitForURL(/prop_\d+$/);
@@ -84,7 +73,11 @@ assert(await field('Options').evaluate((options) => options === document.activeE
 await examine(page, 'propose-error');
 await field('Options').fill('Trees 1 500\nRoof 3000 €');
 
-// Neither an expired read pass nor Back loses anything.
+// Neither an expired read pass nor Back loses anything, even if the pages in between stay in the history.
+await page.addInitScript(() => {
+  const { submit } = HTMLFormElement.prototype;
+  HTMLFormElement.prototype.submit = function submitLate() { addEventListener('load', () => setTimeout(() => submit.call(this))); };
+});
 await page.context().clearCookies();
 await check();
 await checked();
@@ -168,16 +161,17 @@ assert.match(await aegis('proposals', 'show', second), /vote 2 of 3, weekly in E
 await repeating.close();
 
 // The cluster refuses a proposal that has passed the check. The author tries again, and publishes a draft.
-await returnToForm();
+await press('Change it');
 await field('For or against').check();
 await field('When does voting open?').selectOption('When I open it');
 assert(!await field('How many rounds at most?').isVisible());
-await check();
 const refusal = { status: 409, code: 'policy_violation', detail: 'you have too many open proposals' };
+// Chromium can miss a route that is added during a navigation.
 await page.route('**/consensus/proposals', (route) => route.fulfill({ status: 409, json: refusal }), { times: 1 });
+await check();
 await press('Publish it without opening');
 await page.getByText('This was not accepted').waitFor();
-await returnToForm();
+await press('Change it');
 await check();
 const { id } = await signed('Publish it without opening');
 await page.getByRole('link', { name: 'Open voting' }).click();
