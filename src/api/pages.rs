@@ -119,12 +119,16 @@ impl Pages {
         };
         let mut page = aegis_web::respond(&api, asked).await;
         // The page's reads have brought this node up to date, so it may know only now that the reader has left.
-        if let Some(pass) = &pass
-            && self.edge.service.is_revoked(pass).await.unwrap_or(true)
-        {
-            api.head.extensions.remove::<PageReader>();
-            let reader = None;
-            page = aegis_web::respond(&api, BrowserRequest { reader, ..asked }).await;
+        if let Some(pass) = &pass {
+            match self.edge.service.is_revoked(pass).await {
+                Ok(false) => {}
+                Ok(true) => {
+                    api.head.extensions.remove::<PageReader>();
+                    let reader = None;
+                    page = aegis_web::respond(&api, BrowserRequest { reader, ..asked }).await;
+                }
+                Err(problem) => return problem_response(&problem),
+            }
         }
         match page {
             Some(page) => respond(reply_of(page)),
