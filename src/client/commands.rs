@@ -10,6 +10,7 @@ use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
 use aegis_answers::{ApiPath, Raw};
 use aegis_crypto::{Digest, Jwk, SecretKey};
+use aegis_ledger::acts::RemoveAgents;
 use aegis_ledger::{Act, AgentId, LedgerTime, Ordered, Ppb, Principal, ProposalNo, Report, Step};
 use http::Method;
 use serde::Deserialize;
@@ -173,6 +174,26 @@ impl Client {
             command: Ordered::RemoveAgent { agent: id.clone() },
         };
         self.command(&request, signer).await
+    }
+
+    /// Removes up to [`aegis_ledger::ACT_LIST_MAX`] agents of one space with one command. Returns false, and removes none, if they must be
+    /// removed one by one: below level 7, or if one of them is gone already.
+    pub async fn remove_together(
+        &self,
+        agents: &[AgentId],
+        signer: Option<&CommandSigner<'_>>,
+    ) -> Result<bool, ClientError> {
+        let agents = agents.to_vec();
+        match self.act(RemoveAgents { agents }.into(), signer).await {
+            Ok(_) => Ok(true),
+            Err(error) => match error.refusal() {
+                // Released nodes do not have the route.
+                Some("not_found" | "level_too_low" | "unknown_agent" | "agent_removed") => {
+                    Ok(false)
+                }
+                _ => Err(error),
+            },
+        }
     }
 
     /// Replaces the key of an agent that is not attested.

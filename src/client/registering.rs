@@ -15,7 +15,7 @@ use crate::statements::NewAgent;
 pub struct Registrar<'r> {
     client: &'r Client,
     pub cluster_id: Digest,
-    key: SecretKey,
+    pub(crate) key: SecretKey,
     /// The ids that are registered already.
     known: BTreeSet<AgentId>,
 }

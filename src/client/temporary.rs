@@ -3,9 +3,12 @@
 //! They are guests of the first one, so no other proposal asks them or waits for them, even if the command is killed
 //! before it can remove them. Their keys are never stored.
 
+use std::sync::atomic::AtomicUsize;
+use std::sync::atomic::Ordering::Relaxed;
+
 use aegis_crypto::SecretKey;
 use aegis_crypto::claims::AgentType;
-use aegis_ledger::{AgentId, BATCH_MAX, Genesis, Level, Principal, ProposalNo, Step};
+use aegis_ledger::{ACT_LIST_MAX, AgentId, BATCH_MAX, Genesis, Level, Principal, ProposalNo, Step};
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use serde_json::Value;
 use uuid::Uuid;
@@ -44,9 +47,10 @@ impl TemporaryAgent {
 pub struct TemporaryAgents<'c> {
     client: &'c Client,
     genesis: Genesis,
-    /// Whether the cluster accepts only signed commands.
-    signs: bool,
+    rules: SigningRules,
     all: Vec<TemporaryAgent>,
+    /// The number of agents whose registration was sent.
+    sent: AtomicUsize,
 }
 
 impl<'c> TemporaryAgents<'c> {
@@ -67,7 +71,8 @@ impl<'c> TemporaryAgents<'c> {
         let genesis = client.genesis().await?;
         Ok(Self {
             client,
-            signs: client.has_committee(&genesis).await?,
+            rules: client.signing_rules().await?,
+            sent: AtomicUsize::new(0),
             genesis,
             all: agents.collect::<Result<_, ClientError>>()?,
         })
@@ -113,12 +118,13 @@ impl<'c> TemporaryAgents<'c> {
             weight,
         };
         let mut progress = reporter.begin("voters registered", count(&self.all));
-        let mut registered = 0;
+        let mut sent = 0;
         for batch in self.all.chunks(BATCH_MAX) {
             let agents: Vec<_> = batch.iter().map(|one| (agent(one), &one.key)).collect();
+            sent += batch.len();
+            self.sent.store(sent, Relaxed);
             registrar.register(&agents).await?;
-            registered += count(batch);
-            progress(registered)?;
+            progress(count(&self.all[..sent]))?;
         }
         Ok(())
     }
@@ -142,12 +148,10 @@ impl<'c> TemporaryAgents<'c> {
 
     /// An agent signs its commands only if the cluster has a committee. Otherwise the token is enough.
     fn signer<'a>(&self, agent: &'a TemporaryAgent) -> Option<CommandSigner<'a>> {
-        let rules = SigningRules {
-            cluster_id: self.genesis.cluster_id(),
-            has_committee: self.signs,
-        };
         let by = Principal::Agent(agent.id.clone());
-        self.signs.then(|| rules.signer(by, &agent.key))
+        self.rules
+            .has_committee
+            .then(|| self.rules.signer(by, &agent.key))
     }
 
     /// Cancels a proposal. Returns false if it has ended before.
@@ -159,21 +163,42 @@ impl<'c> TemporaryAgents<'c> {
         }
     }
 
-    /// Removes all of the agents. Each one signs its own removal, so that none has to wait for another.
-    pub async fn remove(&self, reporter: &mut dyn Reporter) -> Result<(), ClientError> {
-        let removals = self.all.iter().map(|agent| async move {
+    /// Removes all of the agents. The host comes first, so that the ledger can delete its guests meanwhile.
+    pub async fn remove(
+        &self,
+        reporter: &mut dyn Reporter,
+        registrar: &Registrar<'_>,
+    ) -> Result<(), ClientError> {
+        let agents = &self.all[..self.sent.load(Relaxed)];
+        let signer = self.rules.signer(Principal::Registrar, &registrar.key);
+        let mut progress = reporter.begin("voters removed", count(agents));
+        let mut removed = 0;
+        for batch in agents.chunks(ACT_LIST_MAX) {
+            let ids = Vec::from_iter(batch.iter().map(|agent| agent.id.clone()));
+            if !self.client.remove_together(&ids, Some(&signer)).await? {
+                self.remove_each(batch).await?;
+            }
+            removed += count(batch);
+            progress(removed)?;
+        }
+        Ok(())
+    }
+
+    /// Each agent signs its own removal, so that none has to wait for another.
+    async fn remove_each(&self, agents: &[TemporaryAgent]) -> Result<(), ClientError> {
+        let removals = agents.iter().map(|agent| async move {
             let signer = self.signer(agent);
             match self.client.remove_agent(&agent.id, signer.as_ref()).await {
-                // An unknown agent was not registered yet.
-                Err(error) if error.refusal() != Some("unknown_agent") => Err(error),
+                Err(error)
+                    if !matches!(error.refusal(), Some("unknown_agent" | "agent_removed")) =>
+                {
+                    Err(error)
+                }
                 _ => Ok(()),
             }
         });
-        let mut progress = reporter.begin("voters removed", count(&self.all));
-        let removals = stream::iter(removals).buffer_unordered(IN_FLIGHT);
-        let removals = removals.zip(stream::iter(1..));
-        removals
-            .map(|(removed, number)| removed.and_then(|()| progress(number)))
+        stream::iter(removals)
+            .buffer_unordered(IN_FLIGHT)
             .try_collect()
             .await
     }

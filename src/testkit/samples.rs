@@ -131,6 +131,9 @@ pub fn sample(scene: &Scene, kind: &str) -> CalledOperation {
             CalledOperation::Command(Command::RegisterAgents(vec![new]))
         }
         "remove_agent" => CalledOperation::Ordered(Ordered::RemoveAgent { agent }),
+        "remove_agents" => act(acts::RemoveAgents {
+            agents: vec![agent],
+        }),
         "replace_key" => CalledOperation::Ordered(Ordered::ReplaceKey { agent, key }),
         "report" => {
             let report = Report {

@@ -5,13 +5,13 @@ use std::path::{Path, PathBuf};
 
 use aegis_answers::agents::{self, Agent, AgentRegistered};
 use aegis_answers::tokens::TokenRequest;
-use aegis_client::{Client, NewAgent, home};
+use aegis_client::{Client, CommandSigner, NewAgent, home};
 use aegis_crypto::Kid;
 use aegis_crypto::claims::AgentType;
 use aegis_explain::time::parse_moment;
 use aegis_files::secret;
 use aegis_ledger::acts::{AddKey, EndKey, RenameAgent};
-use aegis_ledger::{AgentId, Ordered, Ppb, Report, Standing, WEIGHT_MAX};
+use aegis_ledger::{ACT_LIST_MAX, AgentId, Ordered, Ppb, Report, Standing, WEIGHT_MAX};
 use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Map, Value};
 
@@ -193,12 +193,14 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             let id = &changed_agent(context, &client, id).await?;
             confirm_touched(context, &client, id).await?;
             confirm_departure(&mut context.console, &client, id).await?;
+            let keys = by.keys(context.global.token_file.as_deref());
+            let command = Ordered::RemoveAgent { agent: id.clone() };
+            let key = keys.key_for(&client, &command).await?;
+            let signer = key.signer();
             if *guests {
-                for guest in guests_of(&client, id).await? {
-                    remove(context, &client, by, &guest).await?;
-                }
+                remove_guests(&client, id, signer.as_ref()).await?;
             }
-            let answer = remove(context, &client, by, id).await?;
+            let answer = client.remove_agent(id, signer.as_ref()).await?;
             done(context, &answer, format_args!("Removed {id}."))?;
             certificates::warn_of_valid(context, &client, id).await
         }
@@ -310,16 +312,19 @@ async fn add_key_order(
     Ok(act)
 }
 
-async fn remove(
-    context: &Context<'_>,
+async fn remove_guests(
     client: &Client,
-    by: &OrderSigner,
-    id: &AgentId,
-) -> Result<aegis_client::NodeAnswer, Failure> {
-    let token_file = context.global.token_file.as_deref();
-    let command = Ordered::RemoveAgent { agent: id.clone() };
-    let key = by.keys(token_file).key_for(client, &command).await?;
-    Ok(client.remove_agent(id, key.signer().as_ref()).await?)
+    host: &AgentId,
+    signer: Option<&CommandSigner<'_>>,
+) -> Result<(), Failure> {
+    for batch in guests_of(client, host).await?.chunks(ACT_LIST_MAX) {
+        if !client.remove_together(batch, signer).await? {
+            for guest in batch {
+                client.remove_agent(guest, signer).await?;
+            }
+        }
+    }
+    Ok(())
 }
 
 /// Returns the guests of an agent that are not removed.

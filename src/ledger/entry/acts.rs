@@ -44,6 +44,7 @@ pub use crate::people::invitations::{RecordInvitations, RevokeInvitation, UseInv
 pub use crate::people::keys::{AddKey, EndKey};
 pub use crate::people::names::{RenameAgent, RenameSpace};
 pub use crate::people::operators::{AppointOperator, DismissOperator};
+pub use crate::people::removal::RemoveAgents;
 pub use crate::people::spaces::{ChoosePolicy, CreateSpace, GrantRole, LimitSpace};
 pub use crate::secret::rules::AllowSecretVotes;
 pub use crate::signers::lifecycle::RequestSignature;
@@ -218,6 +219,8 @@ acts! {
     EndMeeting,
     DraftMinutes,
     SignMinutes,
+
+    RemoveAgents,
 }
 
 impl Act {

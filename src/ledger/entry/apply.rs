@@ -109,7 +109,7 @@ impl Ledger {
         }
         self.advance_deciders(&mut tx);
         self.settle(&mut tx)?;
-        self.delete_removed_guests(&mut tx)?;
+        self.delete_removed_guests(&mut tx, 1)?;
         self.tend_joint_keys(&mut tx)?;
         self.signers.give_up_expired(&mut tx);
         self.close_due(&mut tx)?;

@@ -17,6 +17,7 @@ use crate::entry::acts::Act;
 use crate::entry::orders::Ordered;
 use crate::entry::post_quantum::PostQuantumStep;
 use crate::people::agents::Registration;
+use crate::people::removal;
 use crate::refusals::refusal::Refusal;
 use crate::tables::record::{OmittedBallot, Report, TokenGrant};
 use crate::types::codec::CodecError;
@@ -101,7 +102,7 @@ pub const OPERATIONS: [OperationSpec; 9] = [
     proposals::PROPOSE,
     casting::CAST,
     agents::REGISTER,
-    agents::REMOVE,
+    removal::REMOVE,
     agents::REPLACE_KEY,
     agents::REPORT,
     tokens::ISSUE,
@@ -228,7 +229,7 @@ impl Command {
         match self {
             Self::Tick => "tick",
             Self::RegisterAgents(_) => agents::REGISTER.kind,
-            Self::RemoveAgent { .. } => agents::REMOVE.kind,
+            Self::RemoveAgent { .. } => removal::REMOVE.kind,
             Self::ReplaceKey { .. } => agents::REPLACE_KEY.kind,
             Self::Report { .. } => agents::REPORT.kind,
             Self::IssueToken { .. } | Self::GrantToken { .. } => tokens::ISSUE.kind,

@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use crate::authority::permission::Subject;
 use crate::authority::signed::{STATEMENT_BYTES_MAX, StatementClock, check_order_times};
 use crate::entry::acts::Act;
-use crate::people::agents;
+use crate::people::{agents, removal};
 use crate::refusals::moment::parse_time;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
@@ -50,7 +50,7 @@ impl Ordered {
     pub const fn kind(&self) -> &'static str {
         match self {
             Self::Step { step, .. } => step.kind(),
-            Self::RemoveAgent { .. } => agents::REMOVE.kind,
+            Self::RemoveAgent { .. } => removal::REMOVE.kind,
             Self::ReplaceKey { .. } => agents::REPLACE_KEY.kind,
             Self::Report { .. } => agents::REPORT.kind,
             Self::Act(act) => act.declared().kind,
@@ -140,7 +140,7 @@ pub(crate) fn members(level: Level, claims: &OrderClaims) -> Result<ClaimTexts, 
         }
         OrderClaims::RemoveAgent { agent } => {
             vec![
-                command(agents::REMOVE.kind),
+                command(removal::REMOVE.kind),
                 ("agent", agent_id(agent)?.to_string()),
             ]
         }

@@ -5,7 +5,7 @@
 use crate::authority::operation::OperationSpec;
 use crate::entry::command::{Command, Entry};
 use crate::entry::post_quantum::PostQuantumStep;
-use crate::people::agents;
+use crate::people::{agents, removal};
 use crate::types::principal::Principal;
 
 /// The reason why a node believes a command.
@@ -50,7 +50,7 @@ impl Command {
             Self::ReplaceKey {
                 attestation: None, ..
             } => EntryProof::Missing(agents::REPLACE_KEY),
-            Self::RemoveAgent { .. } => EntryProof::Missing(agents::REMOVE),
+            Self::RemoveAgent { .. } => EntryProof::Missing(removal::REMOVE),
             Self::Report { .. } => EntryProof::Missing(agents::REPORT),
             Self::Step { step, .. } => EntryProof::Missing(*OperationSpec::of_step(*step)),
             Self::Act(act) => EntryProof::Missing(act.declared()),

@@ -1,4 +1,4 @@
-//! Agents: their registration, keys, reports and removal.
+//! Agents: their registration, keys, reports and standing.
 
 use std::collections::BTreeSet;
 
@@ -43,16 +43,6 @@ pub(crate) const REGISTER: OperationSpec = OperationSpec {
         AuthorizedGroup::Administrator,
         AfterRestore::Harmless,
         &["Register an agent"],
-    )
-};
-pub(crate) const REMOVE: OperationSpec = OperationSpec {
-    role: Some(Role::Owner),
-    ..OperationSpec::without_input(
-        "remove_agent",
-        "DELETE /agents/{id}",
-        AuthorizedGroup::RegistrarOrAgent,
-        AfterRestore::Repeated,
-        &["Remove an agent"],
     )
 };
 pub(crate) const REPLACE_KEY: OperationSpec = OperationSpec::without_input(
@@ -374,25 +364,6 @@ impl Ledger {
             compare("jwk", claims.jwk.kid().to_string(), expected.to_string())?;
         }
         Ok(())
-    }
-
-    /// Removes an agent permanently. Its ballots stay valid, and open votes no longer wait for it.
-    pub(crate) fn remove_agent(
-        &mut self,
-        tx: &mut Transaction<'_>,
-        caller: Caller<'_>,
-        id: &AgentId,
-    ) -> CommandResult {
-        let (by, refused) = match caller.statement {
-            Some(_) => (REMOVE.by, Reason::RemoveAgent(id.clone())),
-            // A token is sufficient only for administrators.
-            None => (AuthorizedGroup::Administrator, Reason::RemoveAgents),
-        };
-        let who = OperationSpec { by, ..REMOVE };
-        self.require(tx, caller.by, &who, PermissionSubject::Agent(id), refused)?;
-        self.present_agent(id)?;
-        self.change_standing(tx, id, Standing::Removed)?;
-        Ok(Receipt::Done)
     }
 
     /// Changes an agent's standing, and returns the previous one. Returns `None`, and changes nothing, if the agent was

@@ -137,10 +137,11 @@ impl AgentId {
 }
 
 impl Ledger {
-    /// Deletes some removed guests who are electors of no open vote.
+    /// Deletes some removed guests who are electors of no open vote. It does the work of this many log `entries`.
     pub(crate) fn delete_removed_guests(
         &mut self,
         tx: &mut Transaction<'_>,
+        entries: usize,
     ) -> Result<(), ArchiveError> {
         // The effects of closings on their voters come first. Until a closing is certified, the committee may contest
         // it since a ballot is missing, and needs the key of that voter.
@@ -149,7 +150,8 @@ impl Ledger {
         if !self.core.level.deletes_removed_guests() || self.is_unsettled() || !is_certified {
             return Ok(());
         }
-        for id in self.agents.some_removed_guests(tx.index, GUESTS_PER_ENTRY) {
+        let count = entries.saturating_mul(GUESTS_PER_ENTRY);
+        for id in self.agents.some_removed_guests(tx.index, count) {
             let guest = self.agents.get(&id).map(|guest| guest.no);
             let guest = guest.filter(|_| self.removed_host(&id).is_some());
             if guest.is_some_and(|guest| !self.agenda.has_elector(guest)) {

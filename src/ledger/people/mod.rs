@@ -13,5 +13,6 @@ pub(crate) mod keys;
 pub(crate) mod names;
 pub(crate) mod operators;
 pub(crate) mod power;
+pub(crate) mod removal;
 pub(crate) mod spaces;
 pub(crate) mod tokens;

@@ -774,6 +774,9 @@ pub enum Reason {
     Deletion(Box<DeletionFault>),
     #[error("{0}")]
     Meeting(Box<MeetingFault>),
+
+    #[error("name at least one agent, and only agents of one space")]
+    AgentsOfOneSpace,
 }
 
 impl From<DeletionFault> for Reason {

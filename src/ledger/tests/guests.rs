@@ -3,6 +3,7 @@
 use aegis_crypto::claims::VoteClaims;
 use aegis_crypto::{Digest, Signatures, Typ, jws};
 use aegis_ledger::*;
+use aegis_testkit::scene::{MEMBER, Scene, SpaceNo, TestCaller, act};
 use aegis_testkit::*;
 use serde_json::json;
 
@@ -296,6 +297,63 @@ fn a_series_ends_when_its_author_is_a_deleted_guest() {
     let schedule = fair.world.view(next).schedule;
     assert_eq!(schedule.unopened.unwrap().code(), "unknown_agent");
     assert_eq!(schedule.series.unwrap().next, None);
+}
+
+fn removal(guests: impl IntoIterator<Item = u32>) -> Ordered {
+    let agents = guests.into_iter().map(guest).collect();
+    Ordered::Act(acts::RemoveAgents { agents }.into())
+}
+
+#[test]
+fn the_deletion_of_guests_keeps_up_with_their_removal_in_batches() {
+    let mut fair = ImportedElection::held(Level::LATEST, 120);
+    fair.vote(119);
+    fair.world.certify(1);
+    for batch in [0..40, 40..80, 80..120] {
+        fair.world.administer(removal(batch)).unwrap();
+    }
+    assert_eq!(
+        fair.rows(Table::Agents),
+        44,
+        "not exactly three agents, the host and the last batch are left"
+    );
+    fair.world.restart();
+    let counted = query::recount(&fair.world.tables, &fair.world.genesis, fair.no);
+    assert_eq!(counted.unwrap().unwrap().unwrap().ballots_count, 120);
+}
+
+#[test]
+fn a_batch_removes_all_of_its_agents_or_none() {
+    let mut fair = ImportedElection::held(Level::LATEST, 4);
+    fair.world.administer(removal([2])).unwrap();
+    for (batch, code) in [
+        (vec![1, 2], "agent_removed"),
+        (vec![1, 99], "unknown_agent"),
+        (vec![1, 1], "invalid_field"),
+        (vec![], "invalid_field"),
+    ] {
+        let refusal = fair.world.administer(removal(batch)).unwrap_err();
+        assert_eq!(refusal.code(), code);
+    }
+    // A host could otherwise remove the guests who would vote against it.
+    let by_host = fair
+        .world
+        .order_by(Principal::Agent(guest(0)), FIRST, removal([0, 3]));
+    assert_eq!(by_host.unwrap_err().code(), "forbidden");
+    fair.world.administer(removal([0, 1, 3])).unwrap();
+    assert_eq!(fair.world.status(fair.no), Status::Approved);
+    fair.world.restart();
+}
+
+#[test]
+fn a_batch_removes_agents_of_only_one_space() {
+    let mut scene = Scene::new(SpaceNo::Board);
+    let agents = [SpaceNo::Board, SpaceNo::Club]
+        .map(|space| scene.id(space, MEMBER))
+        .into();
+    let call = act(acts::RemoveAgents { agents });
+    let code = scene.ask(SpaceNo::Default, TestCaller::Administrator, call);
+    assert_eq!(code, "invalid_field");
 }
 
 #[test]

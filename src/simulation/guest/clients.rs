@@ -1,6 +1,7 @@
 //! Agents that propose, vote and read with the Rust client, and report what the cluster has answered.
 
 use std::cell::{Cell, RefCell};
+use std::slice;
 use std::time::Duration;
 
 use aegis_client::encryption::{CommitteeSource, to_sign};
@@ -123,10 +124,8 @@ impl Clients<'_> {
         [delegate, opponent, leaver]: [Agent; 3],
     ) -> Result<(), ClientError> {
         let client = self.through_any_node();
-        let signer = client
-            .signing_rules()
-            .await?
-            .signer(Principal::Agent(leaver.0.clone()), &leaver.1);
+        let rules = client.signing_rules().await?;
+        let signer = rules.signer(Principal::Agent(leaver.0.clone()), &leaver.1);
         let act = Delegate {
             scope: DelegationScope::All,
             to: delegate.0.clone(),
@@ -143,7 +142,15 @@ impl Clients<'_> {
         if is_approved {
             rounds.push(self.cast(&proposal, &delegate, Choice::For).await?);
         }
-        client.remove_agent(&leaver.0, Some(&signer)).await?;
+        // Without a committee, an agent cannot sign its own removal.
+        let signed = Some(&signer).filter(|_| rules.has_committee);
+        if is_approved
+            || !client
+                .remove_together(slice::from_ref(&leaver.0), signed)
+                .await?
+        {
+            client.remove_agent(&leaver.0, signed).await?;
+        }
         if !is_approved {
             rounds.push(self.cast(&proposal, &delegate, Choice::For).await?);
         }

@@ -10,6 +10,7 @@ mod deletions;
 mod false_entries;
 mod false_members;
 mod false_times;
+mod guests;
 mod histories;
 mod leadership;
 mod liars;

@@ -232,7 +232,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
     let by = OrderSigner::default().keys(context.global.token_file.as_deref());
     let cancelled = opened.cancel(&client, &by).await.map_err(Failure::from);
     let removed = tokio::select! {
-        removed = agents.remove(&mut context.console) => removed.map_err(Failure::from),
+        removed = agents.remove(&mut context.console, &registrar) => removed.map_err(Failure::from),
         () = stop.asked() => context.console.note(STILL_REGISTERED),
     };
     measured.and(cancelled).and(removed)

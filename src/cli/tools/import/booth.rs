@@ -18,6 +18,7 @@ pub(super) struct Booth<'b> {
     client: &'b Client,
     election: &'b Election,
     seats: u32,
+    registrar: Registrar<'b>,
     voters: TemporaryAgents<'b>,
     proposal: Option<ProposalNo>,
 }
@@ -27,11 +28,13 @@ impl<'b> Booth<'b> {
         client: &'b Client,
         election: &'b Election,
         seats: u32,
+        registrar: Registrar<'b>,
     ) -> Result<Self, Failure> {
         Ok(Self {
             client,
             election,
             seats,
+            registrar,
             voters: TemporaryAgents::new(client, "import", election.voters()).await?,
             proposal: None,
         })
@@ -48,10 +51,9 @@ impl<'b> Booth<'b> {
         context: &mut Context<'_>,
         args: &ImportArgs,
     ) -> Result<(), Failure> {
-        let registrar = Registrar::new(self.client, &args.registrar_key).await?;
         let console = &mut context.console;
         self.voters
-            .register(console, &registrar, AgentType::Human)
+            .register(console, &self.registrar, AgentType::Human)
             .await?;
         let answers = self.answers(args.method);
         let document = self.document(args, &answers)?;
@@ -177,6 +179,6 @@ impl<'b> Booth<'b> {
 
     /// Removes the voters. Their keys exist only in this process.
     pub(super) async fn remove_voters(&self, console: &mut Console) -> Result<(), Failure> {
-        Ok(self.voters.remove(console).await?)
+        Ok(self.voters.remove(console, &self.registrar).await?)
     }
 }

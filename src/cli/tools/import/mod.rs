@@ -9,8 +9,8 @@ mod booth;
 use std::path::PathBuf;
 
 use aegis_answers::results::ProposalResults;
-use aegis_client::Client;
 use aegis_client::temporary::{self, LEVEL_OF_GUESTS, STILL_REGISTERED};
+use aegis_client::{Client, Registrar};
 use aegis_elections::Election;
 use aegis_explain::OptionCount;
 use aegis_explain::time::parse_seconds;
@@ -98,7 +98,8 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
     let client = context.client()?;
     check_space(&client)?;
     check_level(&client, seats).await?;
-    let mut booth = Booth::new(&client, &election, seats).await?;
+    let registrar = Registrar::new(&client, &args.registrar_key).await?;
+    let mut booth = Booth::new(&client, &election, seats, registrar).await?;
     let mut stop = StopSignals::new()?;
     let voted = tokio::select! {
         voted = booth.vote(context, args) => voted,

@@ -44,7 +44,8 @@ const DENIALS: [(&str, &str, &str); 3] = [
 /// The default values of arguments.
 const USUAL: [(&str, &str); 1] = [("round", "1")];
 /// Acts without a subcommand of `aegis act`. Other commands, or flags of other acts, send them.
-const ELSEWHERE: [&str; 18] = [
+const ELSEWHERE: [&str; 19] = [
+    "remove_agents",
     "record_export",
     "delete_space",
     "correct_time",

@@ -6,6 +6,10 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
     use Reason::*;
     vec![
         (
+            AgentsOfOneSpace,
+            "name at least one agent, and only agents of one space",
+        ),
+        (
             DeletionFault::DefaultSpace.into(),
             "the space `default` cannot be deleted",
         ),
