@@ -100,6 +100,7 @@ pub struct Load {
     pub endpoints: Vec<String>,
     /// The clients submit proposals for this long, and end when the last ballot is answered.
     pub duration: Duration,
+    pub idle_ms_max: u64,
     /// Whether some of the votes are secret.
     pub secret_votes: bool,
     /// The id of a space in which members delegate, and leave while votes are open.

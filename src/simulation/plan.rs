@@ -21,6 +21,8 @@ pub struct Plan {
     /// The number of entries between two snapshots, and in the log behind one.
     pub kept_entries: u64,
     pub secret_votes: bool,
+    /// The longest time for which an author is idle between two votes. Steady writes would wake a node that is stuck.
+    pub idle_ms_max: u64,
     pub faults: Vec<Fault>,
     /// The longest pause between two faults.
     pub pause_ms_max: u64,
@@ -88,6 +90,7 @@ impl Plan {
             restores: false,
             has_lulls: random.chance(600),
             inspects_disks: random.chance(300),
+            idle_ms_max: *random.pick(&[0, 15_000, 60_000]).unwrap(),
             stale_reads: false,
         };
         // A lost node would be a second fault beside the liar, and a backup takes the word of one node.

@@ -12,30 +12,44 @@ use crate::fact::Fact;
 
 /// The wall clock at the start of every run: 2030-01-01, in time since 1970.
 pub const START: Duration = Duration::from_secs(1_893_456_000);
-/// The Unix socket at which the driver accepts all connections of guests, in the run's folder.
-pub const HUB: &str = "network/hub";
 /// The extended attribute with the length that a file had at its last sync.
 pub const SYNCED_LENGTH: &str = "user.aegis.synced";
 
-/// The Unix socket that stands for a TCP port, in the run's folder.
-#[must_use]
-pub fn socket_path(address: SocketAddrV4) -> PathBuf {
-    format!("network/{address}").into()
-}
+/// The client of connection n is the end 2n, and its server is 2n + 1.
+pub type EndId = usize;
 
 /// The first message to a guest.
 #[derive(Debug, Serialize, Deserialize)]
 pub struct Boot {
     pub seed: u64,
+    /// The file for the standard output.
+    pub stdout: PathBuf,
     pub turn: Turn,
 }
 
 /// Lets a guest run until all of its threads wait.
-#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[derive(Debug, Serialize, Deserialize)]
 pub struct Turn {
     /// The time since the start of the run.
     pub now: Duration,
+    /// Nothing happens elsewhere before this time, unless the guest makes a call.
+    pub alone_until: Duration,
     pub machine: Machine,
+    pub arrivals: Vec<(EndId, Arrival)>,
+}
+
+/// Something that the network delivers to an end of a connection.
+#[derive(Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Arrival {
+    Connection {
+        from: SocketAddrV4,
+        to: SocketAddrV4,
+    },
+    Bytes(#[serde(with = "in_one_piece")] Vec<u8>),
+    /// The other end sends no more.
+    End,
+    /// The connection is gone in both directions.
+    Break,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -70,14 +84,36 @@ pub enum Call {
         now: Duration,
         until: Option<Duration>,
     },
+    /// The guest has waited until this time without ending its turn, because it was alone.
+    Slept(Duration),
     Listen(SocketAddrV4),
-    /// The guest has connected to [`HUB`]. The driver answers with `false` if the port refuses the connection.
+    StopListening(SocketAddrV4),
+    /// The driver answers with the guest's end, or with `None` if the port refuses the connection.
     Connect(SocketAddrV4),
+    Send(EndId, #[serde(with = "in_one_piece")] Vec<u8>),
+    /// This end sends no more.
+    Shutdown(EndId),
+    Close(EndId),
     Report(Fact),
 }
 
+/// By default, serde handles each byte of a vector alone.
+mod in_one_piece {
+    use serde::{Deserialize, Deserializer, Serializer};
+
+    pub(super) fn serialize<S: Serializer>(bytes: &[u8], to: S) -> Result<S::Ok, S::Error> {
+        to.serialize_bytes(bytes)
+    }
+
+    pub(super) fn deserialize<'de, D: Deserializer<'de>>(from: D) -> Result<Vec<u8>, D::Error> {
+        <&[u8]>::deserialize(from).map(<[u8]>::to_vec)
+    }
+}
+
 pub fn send(mut to: impl Write, message: &impl Serialize) -> io::Result<()> {
-    let mut bytes = postcard::to_extend(message, vec![0; 4]).map_err(io::Error::other)?;
+    let mut bytes = Vec::with_capacity(512);
+    bytes.extend_from_slice(&[0; 4]);
+    postcard::to_io(message, &mut bytes).map_err(io::Error::other)?;
     let length = u32::try_from(bytes.len() - 4).map_err(io::Error::other)?;
     bytes[..4].copy_from_slice(&length.to_le_bytes());
     to.write_all(&bytes)

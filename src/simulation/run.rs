@@ -277,6 +277,7 @@ impl Run {
                 .map(Cluster::endpoint)
                 .collect(),
             duration,
+            idle_ms_max: self.plan.idle_ms_max,
             secret_votes: self.plan.secret_votes,
             club: self.club.clone(),
             stale_reads: self.plan.stale_reads,

@@ -3,10 +3,11 @@
 #![allow(clippy::print_stdout, reason = "it is a command")]
 
 use std::collections::BTreeMap;
+use std::io::{self, Write as _};
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
-use std::{mem, panic, thread};
+use std::{panic, thread};
 
 use aegis_simulation::plan::Plan;
 use aegis_simulation::run::Run;
@@ -45,50 +46,24 @@ struct Passed {
     events: Vec<&'static str>,
 }
 
-fn main() -> ExitCode {
+fn main() -> io::Result<ExitCode> {
     let arguments = Arguments::parse();
     let duration = Duration::from_secs(arguments.seconds);
-    let passed = match arguments.seeds {
-        Some(count) => run_many(arguments.seed, count, duration),
-        None => {
-            run_one(arguments.seed, duration);
-            true
-        }
-    };
-    if passed {
-        ExitCode::SUCCESS
-    } else {
-        ExitCode::FAILURE
+    match arguments.seeds {
+        Some(count) if run_many(arguments.seed, count, duration) => Ok(ExitCode::SUCCESS),
+        Some(_) => Ok(ExitCode::FAILURE),
+        None => run_one(arguments.seed, duration).map(|()| ExitCode::SUCCESS),
     }
 }
 
-/// Keeps the calling thread and its future guests on one core. They take turns anyway, and a turn then takes a third less.
-/// As batch jobs they do not interrupt the thread that wakes them, which saves another eighth.
-#[expect(unsafe_code, reason = "the standard library cannot choose cores")]
-fn stay_on_core(number: usize) {
-    let size = size_of::<libc::cpu_set_t>();
-    // SAFETY: all zeros are an empty set or the priority 0, and `size` is the size of a set.
-    unsafe {
-        let (mut allowed, mut chosen) = (mem::zeroed(), mem::zeroed());
-        assert_eq!(libc::sched_getaffinity(0, size, &raw mut allowed), 0);
-        let mut cores = (0..8 * size).filter(|core| libc::CPU_ISSET(*core, &allowed));
-        libc::CPU_SET(
-            cores.nth(number).expect("the core is available"),
-            &mut chosen,
-        );
-        assert_eq!(libc::sched_setaffinity(0, size, &raw const chosen), 0);
-        let priority: libc::sched_param = mem::zeroed();
-        assert_eq!(
-            libc::sched_setscheduler(0, libc::SCHED_BATCH, &raw const priority),
-            0
-        );
-    }
-}
-
-fn run_one(seed: u64, duration: Duration) {
+fn run_one(seed: u64, duration: Duration) -> io::Result<()> {
     let mut run = Run::new(Plan::of(seed));
     run.play(duration);
-    print!("{}", run.cluster.trace.text());
+    match io::stdout().write_all(run.cluster.trace.text().as_bytes()) {
+        // A reader such as `head` has seen enough.
+        Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
+        written => written,
+    }
 }
 
 fn try_seed(seed: u64, duration: Duration) -> Option<Passed> {
@@ -113,14 +88,13 @@ fn try_seed(seed: u64, duration: Duration) -> Option<Passed> {
 fn run_many(first: u64, count: u64, duration: Duration) -> bool {
     let (began, next) = (Instant::now(), AtomicU64::new(first));
     let cores = thread::available_parallelism().map_or(1, usize::from);
-    let work = |core| {
-        stay_on_core(core);
+    let work = || {
         let seeds = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
         let seeds = seeds.take_while(|seed| *seed < first + count);
         Vec::from_iter(seeds.map(|seed| (seed, try_seed(seed, duration))))
     };
     let results: BTreeMap<_, _> = thread::scope(|scope| {
-        let workers = Vec::from_iter((0..cores).map(|core| scope.spawn(move || work(core))));
+        let workers = Vec::from_iter((0..cores).map(|_| scope.spawn(work)));
         workers
             .into_iter()
             .flat_map(|it| it.join().expect("a worker catches panics"))

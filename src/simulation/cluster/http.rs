@@ -1,50 +1,14 @@
 //! The driver's own requests, as the administrator. It speaks HTTP/1.0, whose answers end with their connection.
 
-use std::io::{ErrorKind, Read as _, Write as _};
-use std::net::{Shutdown, SocketAddrV4};
 use std::time::Duration;
 
-use mio::net::UnixStream;
 use serde_json::Value;
 
 use super::{API_PORT, Cluster, OPERATOR};
-use crate::world::{World, address};
+use crate::world::{Exchange, address};
 
 const API: &str = "/api/v1/consensus";
 const TIMEOUT: Duration = Duration::from_secs(20);
-
-/// A request whose answer is on its way. Dropping this closes the connection.
-pub struct Exchange {
-    socket: UnixStream,
-    answer: Vec<u8>,
-}
-
-impl Exchange {
-    /// Returns `None` if the port refuses the connection.
-    pub(super) fn begin(world: &mut World, to: SocketAddrV4, request: &[u8]) -> Option<Self> {
-        let mut socket = world.connect(OPERATOR, to)?;
-        socket.write_all(request).unwrap();
-        world.flush();
-        let answer = Vec::new();
-        Some(Self { socket, answer })
-    }
-
-    pub(super) fn end_request(&self, world: &mut World) {
-        self.socket.shutdown(Shutdown::Write).unwrap();
-        world.flush();
-    }
-
-    fn has_ended(&mut self) -> bool {
-        let read = self.socket.read_to_end(&mut self.answer);
-        !read.is_err_and(|error| error.kind() == ErrorKind::WouldBlock)
-    }
-}
-
-impl Drop for Exchange {
-    fn drop(&mut self) {
-        self.socket.shutdown(Shutdown::Both).unwrap();
-    }
-}
 
 #[derive(Clone, Debug)]
 pub struct Answer {
@@ -82,15 +46,12 @@ impl Answer {
 }
 
 impl Cluster {
-    pub(super) fn finish(&mut self, mut exchange: Exchange, timeout: Duration) -> Option<Vec<u8>> {
+    pub(super) fn finish(&mut self, exchange: Exchange, timeout: Duration) -> Option<Vec<u8>> {
         let limit = self.world.now() + timeout;
-        while !exchange.has_ended() {
-            if self.world.now() >= limit {
-                return None;
-            }
+        while !self.world.is_answered(&exchange) && self.world.now() < limit {
             self.step(limit);
         }
-        Some(std::mem::take(&mut exchange.answer))
+        self.world.close(exchange)
     }
 
     fn request(&mut self, id: u64, head: &str, body: &str) -> Option<Exchange> {
@@ -99,7 +60,7 @@ impl Cluster {
         let request = format!(
             "{head}\r\nhost: {to}\r\nauthorization: Bearer {token}\r\ncontent-length: {length}\r\n\r\n{body}"
         );
-        Exchange::begin(&mut self.world, to, request.as_bytes())
+        self.world.request(OPERATOR, to, request.as_bytes())
     }
 
     /// Waits for the answer. Returns `None` if there is none.

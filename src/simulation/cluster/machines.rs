@@ -7,11 +7,10 @@ use aegis_storage::{OpenError, Store, StoreOptions};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
-use super::http::Exchange;
 use super::{CLIENTS, Cluster, OPERATOR, PATIENCE};
 use crate::order::{self, NodeOrder};
 use crate::protocol::{Disk, START};
-use crate::world::{Host, ProcessId, address, disk};
+use crate::world::{Exchange, Host, ProcessId, address, disk};
 
 /// Opens a data folder in the driver's own process.
 pub fn open_store(folder: &Path) -> Result<Store, OpenError> {
@@ -177,8 +176,10 @@ impl Cluster {
 
     pub(crate) fn send_order(&mut self, host: Host, order: &impl Serialize) -> Option<Exchange> {
         let order = postcard::to_allocvec(order).unwrap();
-        let exchange = Exchange::begin(&mut self.world, address(host, order::PORT), &order)?;
-        exchange.end_request(&mut self.world);
+        let exchange = self
+            .world
+            .request(OPERATOR, address(host, order::PORT), &order)?;
+        self.world.end_request(&exchange);
         Some(exchange)
     }
 

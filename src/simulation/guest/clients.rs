@@ -1,8 +1,8 @@
 //! Agents that propose, vote and read with the Rust client, and report what the cluster has answered.
 
 use std::cell::{Cell, RefCell};
-use std::slice;
 use std::time::Duration;
+use std::{fs, slice};
 
 use aegis_client::encryption::{CommitteeSource, to_sign};
 use aegis_client::{CheckedBallotForm, Client, ClientError, Signer, VoterInput};
@@ -17,7 +17,7 @@ use anyhow::{Result, anyhow};
 use futures::future::{join, join_all};
 use serde_json::{Value, json};
 use tokio::runtime::Builder;
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, sleep_until};
 
 use crate::system::report;
 
@@ -29,9 +29,13 @@ pub(crate) fn run(load: &Load) -> Result<()> {
     let installed = provider.install_default();
     installed.map_err(|_| anyhow!("rustls has a provider already"))?;
     let runtime = Builder::new_current_thread().enable_all().build()?;
+    let token = fs::read_to_string("c/operator/admin.token")?
+        .trim()
+        .to_owned();
     let clients = Clients {
         load,
         client: Client::new(&load.endpoints, None, None, TIMEOUT)?,
+        administrator: Client::new(&load.endpoints, Some(&token.into()), None, TIMEOUT)?,
         random: RefCell::new(Random::new(load.seed)),
         acknowledged: Cell::new(0),
     };
@@ -45,6 +49,7 @@ type Agent = (AgentId, SecretKey);
 struct Clients<'l> {
     load: &'l Load,
     client: Client,
+    administrator: Client,
     random: RefCell<Random>,
     /// The number of ballots that the cluster has acknowledged.
     acknowledged: Cell<usize>,
@@ -79,6 +84,8 @@ impl Clients<'_> {
                 let voters = (1..=AGENTS).filter(|_| self.draw(1, 10) > 1);
                 join_all(voters.map(|voter| self.vote_and_read(&proposal, voter))).await;
             }
+            let idle = Duration::from_millis(self.draw(0, self.load.idle_ms_max));
+            sleep_until(ends_at.min(Instant::now() + idle)).await;
         }
     }
 
@@ -143,7 +150,10 @@ impl Clients<'_> {
             rounds.push(self.cast(&proposal, &delegate, Choice::For).await?);
         }
         // Without a committee, an agent cannot sign its own removal.
-        let signed = Some(&signer).filter(|_| rules.has_committee);
+        let (client, signed) = match rules.has_committee {
+            true => (&client, Some(&signer)),
+            false => (&self.administrator, None),
+        };
         if is_approved
             || !client
                 .remove_together(slice::from_ref(&leaver.0), signed)

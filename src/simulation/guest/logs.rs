@@ -1,4 +1,4 @@
-//! Reports each log line at once, so that a crash loses none.
+//! Reports each log line to the driver.
 
 use std::fmt;
 
@@ -20,9 +20,11 @@ pub(crate) fn report() -> Result<()> {
     let more = std::env::var("RUST_LOG").map_or_else(|_| String::new(), |more| format!(",{more}"));
     let filter: Targets = format!("{FILTER}{more}").parse()?;
     let subscriber = tracing_subscriber::registry().with(filter).with(Reporter);
-    std::panic::set_hook(Box::new(
-        |panic| tracing::error!(target: "panic", "{panic}"),
-    ));
+    std::panic::set_hook(Box::new(|panic| {
+        tracing::error!(target: "panic", "{panic}");
+        // The process may abort next.
+        system::flush();
+    }));
     Ok(tracing::subscriber::set_global_default(subscriber)?)
 }
 

@@ -24,6 +24,7 @@ pub fn calm_plan(seed: u64) -> Plan {
         level: aegis_ledger::Level::LATEST.number(),
         rises: false,
         secret_votes: false,
+        idle_ms_max: 0,
         faults: Vec::new(),
         suspect: 1,
         lies: Vec::new(),
@@ -59,9 +60,16 @@ fn the_invariants_hold_for_some_seeds() {
 
 #[test]
 fn members_leave_before_and_after_the_ballots_of_their_delegates() {
-    let trace = trace(calm_plan(1), 20);
-    for line in ["must be approved", "must not be approved"] {
-        assert!(trace.contains(line), "there is no line with `{line}`");
+    for has_committee in [true, false] {
+        let plan = Plan {
+            has_committee,
+            witnesses: has_committee.into(),
+            ..calm_plan(1)
+        };
+        let trace = trace(plan, 20);
+        for line in ["must be approved", "must not be approved"] {
+            assert!(trace.contains(line), "there is no line with `{line}`");
+        }
     }
 }
 

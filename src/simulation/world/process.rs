@@ -1,16 +1,17 @@
 //! A guest as the driver sees it.
 
 use std::ffi::OsStr;
-use std::fs::File;
-use std::io::{self, BufReader, Read as _, Seek as _};
+use std::fs;
+use std::io::{self, BufReader};
 use std::os::fd::OwnedFd;
 use std::os::unix::net::UnixStream;
 use std::os::unix::process::CommandExt as _;
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command};
+use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use serde::Serialize;
+use tempfile::NamedTempFile;
 
 use crate::protocol::{self, Call};
 
@@ -30,8 +31,9 @@ pub struct Exit {
 /// Dropping this kills the process.
 pub(super) struct Process {
     child: Child,
-    connection: BufReader<UnixStream>,
-    outputs: [File; 2],
+    /// Only a socket has a timeout. The other direction is a pipe, because reading from a socket wakes its other end.
+    calls: BufReader<UnixStream>,
+    outputs: [NamedTempFile; 2],
 }
 
 /// Cargo puts the guest beside other binaries, and above the tests.
@@ -47,7 +49,7 @@ impl Process {
     pub(super) fn spawn(dir: &Path, words: &[&str], environment: &[(String, String)]) -> Self {
         let (ours, theirs) = UnixStream::pair().unwrap();
         ours.set_read_timeout(Some(WATCHDOG)).unwrap();
-        let outputs = [(); 2].map(|()| tempfile::tempfile().unwrap());
+        let outputs = [(); 2].map(|()| NamedTempFile::new_in(dir).unwrap());
         let filter = std::env::var_os("RUST_LOG").map(|filter| (OsStr::new("RUST_LOG"), filter));
         let child = Command::new(guest())
             .arg0(words[0])
@@ -57,24 +59,29 @@ impl Process {
             .env("TZ", "UTC")
             .envs(filter)
             .envs(environment.iter().cloned())
-            .stdin(OwnedFd::from(theirs))
-            .stdout(outputs[0].try_clone().unwrap())
-            .stderr(outputs[1].try_clone().unwrap())
+            .stdin(Stdio::piped())
+            .stdout(OwnedFd::from(theirs))
+            .stderr(outputs[1].reopen().unwrap())
             .spawn();
         Self {
             child: child.unwrap(),
-            connection: BufReader::new(ours),
+            calls: BufReader::new(ours),
             outputs,
         }
     }
 
+    pub(super) fn stdout(&self) -> PathBuf {
+        self.outputs[0].path().to_owned()
+    }
+
     pub(super) fn send(&self, message: &impl Serialize) {
-        protocol::send(self.connection.get_ref(), message).expect("a guest that waits cannot end");
+        protocol::send(self.child.stdin.as_ref().unwrap(), message)
+            .expect("a guest that waits cannot end");
     }
 
     /// Returns `None` if the process has ended.
     pub(super) fn receive(&mut self) -> Option<Call> {
-        match protocol::receive(&mut self.connection) {
+        match protocol::receive(&mut self.calls) {
             Ok(call) => Some(call),
             Err(error) if error.kind() == io::ErrorKind::UnexpectedEof => None,
             Err(error) => panic!(
@@ -86,12 +93,10 @@ impl Process {
 
     pub(super) fn exit(mut self) -> Exit {
         let code = self.child.wait().unwrap().code();
-        let [stdout, stderr] = self.outputs.each_mut().map(|file| {
-            let mut text = String::new();
-            file.rewind().unwrap();
-            file.read_to_string(&mut text).unwrap();
-            text
-        });
+        let [stdout, stderr] = self
+            .outputs
+            .each_ref()
+            .map(|file| fs::read_to_string(file).unwrap());
         Exit {
             code,
             stdout,

@@ -5,10 +5,12 @@ use std::time::Duration;
 
 use aegis_simulation::fact::Fact;
 use aegis_simulation::protocol::{Disk, SYNCED_LENGTH};
-use libc::{c_int, c_void, ssize_t};
+use libc::{c_int, c_void, off_t, ssize_t};
 use rustix::fs::{FileType, XattrFlags, fsetxattr, fstat};
 
+use super::connections::connections;
 use super::disk::{disk, stalled};
+use super::events::events;
 use super::scheduler::{self, Wait};
 use super::{driver, fail};
 
@@ -55,8 +57,21 @@ extern "C" fn fdatasync(file: BorrowedFd<'_>) -> c_int {
     fsync(file)
 }
 
+/// RocksDB reserves many megabytes for each file. That changes no length, and only costs time.
+#[unsafe(no_mangle)]
+extern "C" fn fallocate(_: c_int, mode: c_int, _: off_t, _: off_t) -> c_int {
+    match mode & libc::FALLOC_FL_KEEP_SIZE {
+        0 => fail(libc::EOPNOTSUPP),
+        _ => 0,
+    }
+}
+
 #[unsafe(no_mangle)]
 unsafe extern "C" fn write(file: c_int, bytes: *const c_void, count: usize) -> ssize_t {
+    if events().is_eventfd(file) {
+        events().raise(file, libc::EPOLLIN);
+        return count.cast_signed();
+    }
     // SAFETY: the arguments are the caller's.
     unsafe {
         let is_data = || file > 2 && length_of_file(BorrowedFd::borrow_raw(file)).is_some();
@@ -65,4 +80,12 @@ unsafe extern "C" fn write(file: c_int, bytes: *const c_void, count: usize) -> s
         }
         real!(write(file => c_int, bytes => *const c_void, count => usize) -> ssize_t)
     }
+}
+
+#[unsafe(no_mangle)]
+unsafe extern "C" fn close(file: c_int) -> c_int {
+    connections().close(file);
+    events().close(file);
+    // SAFETY: the descriptor is the caller's.
+    unsafe { real!(close(file => c_int) -> c_int) }
 }

@@ -23,8 +23,11 @@ macro_rules! real {
 }
 
 mod clock;
+mod connections;
 mod disk;
 mod driver;
+mod epoll;
+mod events;
 mod files;
 mod random;
 mod scheduler;
@@ -35,11 +38,11 @@ mod threads;
 use aegis_simulation::protocol::Boot;
 
 pub(crate) use clock::with_racing_clock;
-pub(crate) use driver::report;
+pub(crate) use driver::{flush, report};
 
 /// Waits for the first turn. From then on, this process has simulated time, randomness, sockets and syncs.
 pub(crate) fn boot() {
-    let Boot { seed, turn } = driver::receive();
+    let Boot { seed, turn, .. } = driver::connect();
     random::seed(seed);
     scheduler::start(!seed, turn);
 }

@@ -3,7 +3,6 @@
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
-use std::os::fd::RawFd;
 use std::ptr;
 use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard};
@@ -13,6 +12,8 @@ use aegis_sim::random::Random;
 use aegis_simulation::protocol::{Call, Turn};
 use libc::{c_int, c_long, pthread_t};
 
+use super::connections::connections;
+use super::events::{InstanceId, events};
 use super::{clock, disk, driver};
 
 /// A busy guest ends its turn after this time, so that it cannot run ahead of the others.
@@ -29,7 +30,7 @@ pub(super) enum Wait {
     /// Until another thread wakes this address: that of a futex, a mutex or a condition variable.
     Address(usize),
     /// Until this instance of epoll has events.
-    Events(RawFd),
+    Events(InstanceId),
     Deadline,
 }
 
@@ -201,6 +202,10 @@ impl Scheduler {
     fn begin(&mut self, turn: Turn) {
         clock::set(turn.now.max(clock::now()), turn.machine.clock_offset_ms);
         self.turn_ends_at = clock::now() + TURN_MAX;
+        driver::set_alone_until(turn.alone_until);
+        for (end, arrival) in turn.arrivals {
+            connections().deliver(end, arrival);
+        }
         if let Some(waiters) = disk::set_disk(turn.machine.disk) {
             self.wake(waiters, usize::MAX);
         }
@@ -223,8 +228,13 @@ impl Scheduler {
                 Some(_) => Some(now),
                 None => self.threads.values().filter_map(|it| it.deadline).min(),
             };
-            driver::send(&Call::Wait { now, until });
-            self.begin(driver::receive());
+            match until {
+                Some(at) if driver::try_sleep(at) => {
+                    clock::advance(at - now);
+                    self.turn_ends_at = at + TURN_MAX;
+                }
+                _ => self.begin(driver::ask(&Call::Wait { now, until })),
+            }
         }
     }
 
@@ -232,7 +242,9 @@ impl Scheduler {
         let (mut ready, now) = (Vec::new(), clock::now());
         for (id, thread) in &mut self.threads {
             match thread.wait {
-                Wait::Events(epoll) if has_events(epoll) => thread.resume(false),
+                Wait::Events(epoll) if events().first_pending(epoll).is_some() => {
+                    thread.resume(false)
+                }
                 _ if thread.deadline.is_some_and(|at| at <= now) => thread.resume(true),
                 _ => {}
             }
@@ -242,14 +254,4 @@ impl Scheduler {
         }
         ready
     }
-}
-
-fn has_events(epoll: RawFd) -> bool {
-    let mut asked = libc::pollfd {
-        fd: epoll,
-        events: libc::POLLIN,
-        revents: 0,
-    };
-    // SAFETY: the pointer is that of one `pollfd`.
-    unsafe { libc::poll(&raw mut asked, 1, 0) > 0 }
 }
