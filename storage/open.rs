@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
-use rocksdb::ErrorKind;
+use rocksdb::{DBRecoveryMode, ErrorKind};
 
 use crate::codec::{self, DecodeError, FORMAT, GenerationRecord, Purged, key};
 use crate::committee::{self, CommitteeReadError};
@@ -21,7 +21,7 @@ use crate::log_reader::check_end;
 use crate::options::StoreOptions;
 use crate::schema::{COMMITTEE, Db, FamilyKind, META, Tuning};
 use crate::space::{Ballast, SpaceMonitor};
-use crate::torn::TrimmedLogFile;
+use crate::torn::{TrimmedFiles, has_wal, is_hole};
 use crate::watermark::Watermark;
 use crate::zstd_mark::ZstdMark;
 
@@ -273,22 +273,12 @@ fn open_database(
     lock: FolderLock,
 ) -> Result<Arc<Database>, OpenError> {
     let tuning = Tuning::new(options, layout.zstd().exists());
-    let settings = tuning.database();
-    let names = Db::list_cf(&settings, layout.db())?;
-    if let Some(name) = names.iter().find(|name| FamilyKind::parse(name).is_none()) {
-        return Err(OpenError::UnknownColumn { name: name.clone() });
-    }
-    let open = || {
-        let descriptors = names.iter().map(|name| tuning.descriptor(name));
-        Db::open_cf_descriptors(&settings, layout.db(), descriptors)
-    };
-    let db = match open() {
-        Err(damage) if damage.kind() == ErrorKind::Corruption => {
-            open_trimmed(&layout.db(), damage, open)?
-        }
+    let dir = layout.db();
+    let db = match open_engine(&dir, &tuning) {
+        Err(OpenError::Corrupt { reason }) => open_trimmed(&dir, &tuning, reason)?,
         opened => opened?,
     };
-    if !names.iter().any(|name| name == META) {
+    if db.cf_handle(META).is_none() {
         return Err(OpenError::MissingRecord { record: META });
     }
     let found = require(&db, "format", key::FORMAT, codec::decode_format)?;
@@ -309,29 +299,44 @@ fn open_database(
     }))
 }
 
-/// Opens a database that RocksDB reports as damaged a second time, after removing the zeros that a power loss may have
-/// left at the end of its log.
-fn open_trimmed(
-    dir: &Path,
-    damage: rocksdb::Error,
-    open: impl Fn() -> Result<Db, rocksdb::Error>,
-) -> Result<Db, OpenError> {
-    let Some(trimmed) = TrimmedLogFile::cut(dir).map_err(OpenError::io(dir))? else {
-        return Err(damage.into());
+fn open_engine(dir: &Path, tuning: &Tuning) -> Result<Db, OpenError> {
+    // RocksDB cannot look for holes without any file. The watermark then shows whether writes are missing.
+    let mut settings = match has_wal(dir).map_err(OpenError::io(dir))? {
+        true => tuning.database_that_finds_holes()?,
+        false => tuning.database(),
     };
-    match open() {
-        Ok(db) => {
-            tracing::warn!(
-                reason = %damage,
-                "removed a half-written record and zeros from the end of the log, as a power loss leaves them"
-            );
-            Ok(db)
-        }
-        Err(_) => {
-            trimmed.undo().map_err(OpenError::io(dir))?;
-            Err(damage.into())
-        }
+    let names = Db::list_cf(&settings, dir)?;
+    if let Some(name) = names.iter().find(|name| FamilyKind::parse(name).is_none()) {
+        return Err(OpenError::UnknownColumn { name: name.clone() });
     }
+    let descriptors = || names.iter().map(|name| tuning.descriptor(name));
+    match Db::open_cf_descriptors(&settings, dir, descriptors()) {
+        // A sync begins with the older file, so nothing behind the hole was acknowledged.
+        Err(reason) if is_hole(&reason) => {
+            tracing::warn!(%reason, "the log has a hole, as a power loss leaves it; dropping the writes behind it");
+            settings.set_wal_recovery_mode(DBRecoveryMode::PointInTime);
+            Ok(Db::open_cf_descriptors(&settings, dir, descriptors())?)
+        }
+        opened => Ok(opened?),
+    }
+}
+
+/// Opens a database that RocksDB reports as damaged a second time, after removing the zeros that a power loss may have
+/// left at the ends of its files.
+fn open_trimmed(dir: &Path, tuning: &Tuning, reason: String) -> Result<Db, OpenError> {
+    let Some(trimmed) = TrimmedFiles::cut(dir).map_err(OpenError::io(dir))? else {
+        return Err(OpenError::Corrupt { reason });
+    };
+    let opened = open_engine(dir, tuning);
+    if opened.is_ok() {
+        tracing::warn!(
+            %reason,
+            "removed a half-written record and zeros from the end of the log, as a power loss leaves them"
+        );
+    } else {
+        trimmed.undo().map_err(OpenError::io(dir))?;
+    }
+    opened
 }
 
 /// Reads a record of `meta`.

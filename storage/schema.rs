@@ -147,7 +147,18 @@ impl Tuning {
 
     /// The settings of the database.
     pub(crate) fn database(&self) -> rocksdb::Options {
-        let mut database = rocksdb::Options::default();
+        self.tune(rocksdb::Options::default())
+    }
+
+    /// Each file of the write-ahead log records where the previous one ends. Otherwise RocksDB would replay a file
+    /// although a power loss has cut the one before it, and the tables would skip entries.
+    pub(crate) fn database_that_finds_holes(&self) -> Result<rocksdb::Options, rocksdb::Error> {
+        let tracking =
+            rocksdb::Options::default().get_options_from_string("track_and_verify_wals=true")?;
+        Ok(self.tune(tracking))
+    }
+
+    fn tune(&self, mut database: rocksdb::Options) -> rocksdb::Options {
         // A crash may leave a half-written record at the end of the log, which is ignored. If any other record does not
         // match its checksum, opening fails. In its default mode, RocksDB would silently drop all records after a
         // flipped bit.

@@ -7,6 +7,7 @@ mod committee;
 mod disk_full;
 mod log;
 mod model;
+mod power_loss;
 mod refusals;
 mod snapshots;
 mod support;

@@ -1,0 +1,108 @@
+//! After a power loss, each file has lost some of what was not synced, whatever the other files have kept.
+
+use std::fs;
+
+use aegis_ledger::Table;
+use aegis_storage::OpenError;
+
+use crate::support::{DataFolder, append, applied, put, read_all, records};
+
+/// A folder as it is right after RocksDB has begun a second log file, and before it has synced the first one.
+struct TwoLogFiles {
+    folder: DataFolder,
+    /// The length of the first file before each entry was applied.
+    lengths: Vec<usize>,
+}
+
+impl TwoLogFiles {
+    fn new() -> Self {
+        let original = DataFolder::new();
+        let store = original.open();
+        append(&store, records(0..10));
+        let folder = original.crash_copy();
+        let first = original.db_files("log").pop().unwrap();
+        let lengths = Vec::from_iter((0..6).map(|index| {
+            let length = fs::read(&first).unwrap().len();
+            let change = put(Table::Core, &[index], &vec![7; 1 << 18]);
+            store
+                .commit_state(&[change], &applied(index.into()))
+                .unwrap();
+            length
+        }));
+        drop(store);
+        for stale in folder.db_files("log") {
+            fs::remove_file(stale).unwrap();
+        }
+        for file in original.db_files("log").iter().filter(|it| **it >= first) {
+            let copy = folder.path().join("db").join(file.file_name().unwrap());
+            fs::copy(file, copy).unwrap();
+        }
+        assert_eq!(folder.db_files("log").len(), 2);
+        Self { folder, lengths }
+    }
+
+    fn with_first_cut_at(&self, cut: usize, has_zeros: bool) -> DataFolder {
+        let folder = self.folder.crash_copy();
+        let first = &folder.db_files("log")[0];
+        let mut bytes = fs::read(first).unwrap();
+        match has_zeros {
+            true => bytes[cut..].fill(0),
+            false => bytes.truncate(cut),
+        }
+        fs::write(first, bytes).unwrap();
+        folder
+    }
+}
+
+#[test]
+fn the_tables_skip_no_entry_if_an_older_log_file_loses_its_end() {
+    let files = TwoLogFiles::new();
+    let whole = files.folder.crash_copy();
+    assert_eq!(whole.open().read_applied().unwrap(), Some(applied(5)));
+    for kept in [0, 3, 100, 40_000] {
+        for has_zeros in [false, true] {
+            let folder = files.with_first_cut_at(files.lengths[2] + kept, has_zeros);
+            for _ in 0..2 {
+                let store = folder.open();
+                assert_eq!(
+                    store.read_applied().unwrap(),
+                    Some(applied(1)),
+                    "{kept} {has_zeros}"
+                );
+                assert_eq!(read_all(&store), records(0..10));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_half_written_record_before_an_empty_log_file_does_not_prevent_opening() {
+    let files = TwoLogFiles::new();
+    let folder = files.with_first_cut_at(files.lengths[2] + 100, true);
+    fs::write(&folder.db_files("log")[1], []).unwrap();
+    assert_eq!(folder.open().read_applied().unwrap(), Some(applied(1)));
+}
+
+#[test]
+fn an_older_log_file_that_has_lost_a_synced_write_prevents_opening() {
+    let files = TwoLogFiles::new();
+    let folder = files.with_first_cut_at(files.lengths[0] - 20, true);
+    for _ in 0..2 {
+        let outcome = folder.try_open();
+        assert!(
+            matches!(outcome, Err(OpenError::SyncedWriteMissing { .. })),
+            "{outcome:?}"
+        );
+    }
+}
+
+#[test]
+fn a_half_written_record_in_the_manifest_does_not_prevent_opening() {
+    let folder = DataFolder::new();
+    append(&folder.open(), records(0..3));
+    let db = folder.path().join("db");
+    let manifest = db.join(fs::read_to_string(db.join("CURRENT")).unwrap().trim());
+    let written = fs::read(&manifest).unwrap();
+    fs::write(manifest, [&written, &written[..10], &[0; 500]].concat()).unwrap();
+    assert_eq!(read_all(&folder.open()), records(0..3));
+}
