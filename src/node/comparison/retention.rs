@@ -1,7 +1,8 @@
 //! Keeps the entries in the log that fewer than a quorum of trusted seats have applied (ADR 32).
 //!
 //! A seat trusts a snapshot only if f + 1 other seats confirm it. A quorum has f + 1 honest seats. So the seats that
-//! were away either get the entries from the log, or find enough seats that confirm a snapshot.
+//! were away either get the entries from the log, or find enough seats that confirm a snapshot. Below the level of
+//! comparisons, f + 1 trusted nodes must confirm that level instead.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -68,7 +69,7 @@ impl Comparisons {
         let others = self.peers.nodes();
         // If the members are too few for a quorum, as in a trial, there is nobody to wait for.
         let may_have_quorum = others.len() + 1 >= usize::from(record.committee()?.seats().quorum());
-        if !(facts.compares && facts.tolerates_liar() && may_have_quorum) {
+        if !(facts.tolerates_liar() && may_have_quorum) {
             return Ok(None);
         }
         let (committee, applied) = self.applied_by_seats(&others).await?;

@@ -261,7 +261,7 @@ impl Comparisons {
     }
 
     /// Returns the newest committee, and the key and the applied index of each node that trusts its tables. This node is
-    /// among them.
+    /// among them. The committee is `None` if a node is too old to name its index.
     pub(super) async fn applied_by_seats(
         self: &Arc<Self>,
         others: &[NodeId],
@@ -283,7 +283,12 @@ impl Comparisons {
             }
             _ => None,
         });
-        Ok((survey.committee(), applied.collect()))
+        let is_old = |report: &Report| matches!(report.tables, TablesState::Skipped);
+        let has_old_node = !survey.facts.compares && survey.reports.values().any(is_old);
+        Ok((
+            survey.committee().filter(|_| !has_old_node),
+            applied.collect(),
+        ))
     }
 
     /// Returns the digests of all members at an index.

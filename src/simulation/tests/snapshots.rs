@@ -262,7 +262,17 @@ fn new_nodes_sign_after_a_founding_although_three_seats_are_lost() {
 
 #[test]
 fn c5_seats_that_were_away_in_turns_return_through_the_log() {
-    let mut cluster = begun(with_short_logs());
+    return_in_turns(begun(with_short_logs()));
+}
+
+#[test]
+fn seats_also_return_through_the_log_below_the_level_of_comparisons() {
+    let mut cluster = with_short_logs();
+    cluster.hold_at_level(5);
+    return_in_turns(begun(cluster));
+}
+
+fn return_in_turns(mut cluster: Cluster) {
     cluster.kill(3);
     cluster.kill(WITNESS);
     cluster.fill(1, 25);
