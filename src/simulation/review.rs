@@ -194,9 +194,11 @@ fn check_count(
             Outcome::Rejected => count("for") <= count("against"),
             Outcome::NoQuorum if is_secret => counted.len() < SECRET_BALLOTS_MIN,
             Outcome::NoQuorum => 2 * counted.len() <= AGENTS as usize,
-            // A restore repeats the secret votes that have no result.
+            // A restore and a founding repeat the secret votes that have no result.
             Outcome::Cancelled => {
-                statement.incarnation != 0 && is_repeated && (is_secret || counted.is_empty())
+                (statement.incarnation != 0 || is_at_founding(cluster, statement))
+                    && is_repeated
+                    && (is_secret || counted.is_empty())
             }
             _ => false,
         };
@@ -214,6 +216,12 @@ fn check_count(
             )
         });
     }
+}
+
+fn is_at_founding(cluster: &Cluster, statement: &Statement) -> bool {
+    let nodes = cluster.ids().into_iter();
+    let mut foundings = nodes.flat_map(|node| cluster.lines(node, "COMMITTEE_FOUNDED"));
+    foundings.any(|line| line.field::<u64>("index") == statement.index.0)
 }
 
 /// All that one honest seat has signed lies on one audit log, and so do all certificates. The log need not be the seat's
