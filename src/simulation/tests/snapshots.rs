@@ -185,6 +185,25 @@ fn a_voter_that_the_majority_needs_gets_a_confirmed_snapshot() {
 }
 
 #[test]
+fn a_voter_that_the_majority_needs_does_not_wait_for_the_snapshots_of_others() {
+    let mut cluster = begun(with_short_logs());
+    let away = [join(&mut cluster), join(&mut cluster), 3];
+    for id in away {
+        cluster.kill(id);
+    }
+    outrun(&mut cluster);
+    cluster.kill(2);
+    let began = cluster.world.now();
+    for id in away {
+        cluster.start(id);
+        cluster.run_for(seconds(1));
+    }
+    assert!(installs(&mut cluster, 3));
+    let took = cluster.world.now() - began;
+    assert!(took < seconds(8), "it took {took:?}");
+}
+
+#[test]
 fn a_seat_with_unconfirmed_tables_is_silent_while_raft_goes_on() {
     let mut cluster = begun(with_short_logs());
     cluster.kill(3);

@@ -116,7 +116,7 @@ impl Transmission<'_> {
             return Err(SendError::NotConnected { to: self.to }.into());
         }
         let _sending = RunningTransfer::start(&self.snapshots.sending);
-        let file = self.file_to_send(snapshot.snapshot).await?;
+        let file = self.file_to_send(snapshot).await?;
         let opened = file.clone();
         let opened = blocking(move || open(opened)).await;
         let last = opened.map_err(SendError::from)?.meta.last_log_id;
@@ -133,15 +133,20 @@ impl Transmission<'_> {
 
     /// Returns a file that the follower can have confirmed. It may be newer than the snapshot that openraft has chosen.
     /// openraft then sends some entries that the follower has already, and the follower skips them.
-    async fn file_to_send(&self, chosen: SnapshotData) -> Result<SnapshotFile, SendError> {
+    async fn file_to_send(&self, chosen: RaftSnapshot) -> Result<SnapshotFile, SendError> {
         let snapshots = self.snapshots;
         let Some(comparison) = snapshots.guard.comparison() else {
-            return self.write(chosen).await;
+            return self.write(chosen.snapshot).await;
         };
+        drop(chosen.snapshot);
         let mut confirmable = snapshots.confirmable.lock().await;
-        match chosen {
-            SnapshotData::File(file) if *confirmable == Some(file.digest) => return Ok(file),
-            other => drop(other),
+        // Another transfer may have written a file meanwhile. Without a majority, each further comparison would cost a timeout.
+        if let Some(current) = snapshots.current().await?
+            && current.meta.last_log_id >= chosen.meta.last_log_id
+            && let SnapshotData::File(file) = current.snapshot
+            && *confirmable == Some(file.digest)
+        {
+            return Ok(file);
         }
         let mut compared = snapshots.compared.subscribe();
         let submitted = self.submitter.submit(vec![comparison]).await;
