@@ -159,6 +159,7 @@ fn c8_writes_resume_after_the_clock_of_the_leader_was_ahead() {
     cluster.run_for(seconds(3));
     cluster.set_clock(1, 0);
     assert_written_within(&mut cluster, 2, 10, "/proposals", &proposal("Now", 60));
+    cluster.settled();
     let status = cluster.status(2).unwrap();
     assert!(
         status["ledger_time"]

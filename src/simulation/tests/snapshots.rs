@@ -291,14 +291,21 @@ fn seats_also_return_through_the_log_below_the_level_of_comparisons() {
     return_in_turns(begun(cluster));
 }
 
+fn give_cause_to_purge(cluster: &mut Cluster) {
+    for _ in 0..5 {
+        cluster.fill(1, 5);
+        cluster.run_for(seconds(2));
+    }
+}
+
 fn return_in_turns(mut cluster: Cluster) {
     cluster.kill(3);
     cluster.kill(WITNESS);
-    cluster.fill(1, 25);
+    give_cause_to_purge(&mut cluster);
     cluster.kill(2);
     cluster.start(3);
     cluster.node_ready(3);
-    cluster.fill(1, 25);
+    give_cause_to_purge(&mut cluster);
     cluster.start_all();
     certifies(&mut cluster, 3);
     assert!(!cluster.has_logged(3, "replaced the tables"));
