@@ -10,6 +10,7 @@ pub(crate) mod deciders;
 pub(crate) mod electors;
 pub(crate) mod node_files;
 pub(crate) mod orders;
+pub(crate) mod polling;
 pub(crate) mod schedule;
 pub(crate) mod settings;
 pub(crate) mod space;

@@ -8,6 +8,7 @@ use clap::Subcommand;
 use tokio::time::Instant;
 
 use crate::connection::context::Context;
+use crate::connection::polling::StatusPoll;
 use crate::operator::compare;
 use crate::operator::correct_time::{self, CorrectTimeArgs};
 use crate::operator::membership::{Consent, MembershipChange, done};
@@ -216,15 +217,16 @@ async fn transfer(
     done(context, &answer, &format!("Node {to} is the leader."))
 }
 
-/// Waits until node `to` is the leader in the eyes of the node that answers.
+/// Waits until node `to` is the leader in the eyes of a node that answers.
 async fn wait_for_leader(
     client: &Client,
     to: NodeNumber,
     patience: Duration,
 ) -> Result<(), Failure> {
     let deadline = Instant::now() + patience;
+    let mut poll = StatusPoll::new(client);
     loop {
-        let status = client.status().await?.value;
+        let status = poll.ask().await?;
         if status.leader == Some(to) {
             return Ok(());
         }

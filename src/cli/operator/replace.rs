@@ -20,6 +20,7 @@ use tokio::time::Instant;
 
 use crate::author::propose::Author;
 use crate::connection::context::Context;
+use crate::connection::polling::StatusPoll;
 use crate::operator::committee::{propose_key_once, warn_of_lost_quorum};
 use crate::operator::membership::MembershipChange;
 use crate::terminal::console::plain;
@@ -362,8 +363,9 @@ async fn status_of_leader(
     client: &Client,
 ) -> Result<ClusterStatus, Failure> {
     let deadline = Instant::now() + Duration::from_secs(context.global.timeout);
+    let mut poll = StatusPoll::new(client);
     while Instant::now() < deadline {
-        let status = client.status().await?.value;
+        let status = poll.ask().await?;
         let leader = status.leader.and_then(|leader| status.member(leader));
         if status.leader == Some(status.node_id) {
             return Ok(status);

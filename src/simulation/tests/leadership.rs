@@ -224,3 +224,20 @@ fn c10_a_leader_that_no_other_voter_reaches_hands_over() {
         cluster.fill(2, 1);
     }
 }
+
+#[test]
+fn a_node_that_is_cut_off_is_replaced_although_it_is_the_first_endpoint() {
+    let mut cluster = begun(Cluster::of(3));
+    let new = cluster.add_node("--replaces 1");
+    cluster.start(new);
+    for other in [2, 3, new] {
+        cluster.world.network.add(Obstacle::Cut(1, other));
+        cluster.world.network.add(Obstacle::Cut(other, 1));
+    }
+    cluster.run_for(seconds(5));
+    // The node never learns that it is removed.
+    for _ in 0..2 {
+        let said = cluster.cli_ok("cluster replace 1 --with 4 --yes");
+        assert!(said.contains("Node 4 has replaced node 1"), "{said}");
+    }
+}
