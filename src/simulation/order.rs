@@ -33,6 +33,7 @@ pub enum NodeOrder {
 pub struct Declined {
     pub ballots_of: BTreeSet<String>,
     pub key_messages_of: Option<u8>,
+    pub certificate_of_closing: Option<u64>,
     /// Declines arrivals, departures, proxies and last calls.
     pub meeting_statements: bool,
 }

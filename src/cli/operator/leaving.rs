@@ -33,7 +33,10 @@ pub(super) async fn record_export(
 ) -> Result<(), Failure> {
     let (space, folder) = (client.in_space(&args.name), ExportFolder(&args.dir));
     let trust = export::trust(&space, args).await?;
-    let has_committee = space.has_committee(&trust.genesis).await?;
+    let certified_from = match space.has_committee(&trust.genesis).await? {
+        true => trust.first_certified_closing(),
+        false => u64::MAX,
+    };
     let verified = verify_silently(
         &mut context.console,
         folder,
@@ -55,7 +58,7 @@ pub(super) async fn record_export(
     let mut after = recorded.map_or(0, |export| export.last_closing);
     let (digest, coverage) = (
         verified.digest,
-        Coverage::read(folder, &verified, has_committee)?,
+        Coverage::read(folder, &verified, certified_from)?,
     );
     let covered = listed
         .iter()
@@ -122,15 +125,15 @@ struct Coverage<'f> {
     bundled: BTreeMap<(ProposalNo, u32), Digest>,
     /// The rounds with a certificate, but without a bundle.
     certified: BTreeSet<(ProposalNo, u32)>,
-    /// The ordinal up to which a closing without a certificate will never get one.
-    settled: u64,
+    /// Every closing from this ordinal on gets a certificate, but not always in their order.
+    certified_from: u64,
 }
 
 impl<'f> Coverage<'f> {
     fn read(
         folder: ExportFolder<'f>,
         verified: &VerifiedExport,
-        has_committee: bool,
+        certified_from: u64,
     ) -> Result<Self, Failure> {
         let exported = folder.lines::<Decision>(DECISIONS)?;
         let bundled = exported.iter().filter_map(|it| {
@@ -143,13 +146,12 @@ impl<'f> Coverage<'f> {
         let certified = exported
             .iter()
             .filter(|it| folder.has(&proof_name(it, CERTIFICATE)));
-        let settled = exported.iter().filter(|it| it.certified || !has_committee);
         Ok(Self {
             folder,
             closings: exported.iter().map(|it| (it.ordinal, it.index)).collect(),
             bundled: bundled.collect(),
             certified: certified.map(round_of).collect(),
-            settled: settled.map(|it| it.ordinal).max().unwrap_or(0),
+            certified_from,
         })
     }
 
@@ -159,7 +161,7 @@ impl<'f> Coverage<'f> {
         let is_bundled = self.bundled.contains_key(&round_of(decision));
         let is_final = match decision.certified {
             true => is_bundled || self.certified.contains(&round_of(decision)),
-            false => decision.ordinal <= self.settled,
+            false => decision.ordinal < self.certified_from,
         };
         let has_ballots = is_bundled || self.folder.has(&of_proposal(*decision.proposal_id, VOTES));
         is_final

@@ -68,6 +68,9 @@ impl LyingAdmission {
                 ballots.any(|ballot| declined.ballots_of.contains(ballot.voter.as_str()))
             }
             Ok(Command::JointKey(message)) => declined.key_messages_of == Some(message.seat.0),
+            Ok(Command::RecordCertificate { ordinal, .. }) => {
+                declined.certificate_of_closing == Some(ordinal.0)
+            }
             Ok(command) => {
                 declined.meeting_statements
                     && aegis_ledger::query::MeetingStatement::of(&command).is_some()

@@ -3,12 +3,15 @@
 use std::fs;
 use std::time::Duration;
 
-use aegis_crypto::Digest;
+use aegis_crypto::{Digest, Jwk};
 use aegis_simulation::cluster::{Cluster, proposal};
+use aegis_simulation::lies::decline;
+use aegis_simulation::order::Declined;
 use aegis_testkit::files::files_with;
+use aegis_testkit::secret;
 use serde_json::{Value, json};
 
-use crate::support::{assert_tables_agree, begun};
+use crate::support::{assert_tables_agree, begun, set_seated};
 
 const DAY: Duration = Duration::from_secs(86_400);
 const WORD: &str = "Xylophone9f27";
@@ -218,4 +221,43 @@ fn a_seat_returns_after_the_ballots_that_it_missed_are_deleted() {
     cluster.kill(3);
     let later = cluster.decide(1, "Door");
     cluster.certificate(1, &later);
+}
+
+#[test]
+fn a_recorded_export_ends_before_a_decision_whose_certificate_is_late() {
+    let cluster = Cluster::with_committee();
+    set_seated(&cluster, 1, false);
+    let mut cluster = begun(cluster);
+    let second = Declined {
+        certificate_of_closing: Some(2),
+        ..Declined::default()
+    };
+    decline(&mut cluster, 1, second);
+    let [first, late, last] = ["Roof", "Door", "Wall"].map(|title| cluster.decide(2, title));
+    for proposal in [first, last] {
+        cluster.certificate(1, &proposal);
+    }
+    for expected in ["the first 1 of 3", "the first 3 of 3"] {
+        cluster.cli_ok("space export default --dir out");
+        let said = cluster.cli_ok("space record-export default --dir out");
+        assert!(said.contains(expected), "{said}");
+        decline(&mut cluster, 1, Declined::default());
+        cluster.certificate(1, &late);
+    }
+}
+
+#[test]
+fn an_export_needs_no_certificate_for_a_decision_from_before_the_first_committee() {
+    let mut cluster = begun(Cluster::of(1));
+    cluster.decide(1, "Roof");
+    let key = serde_json::to_string(&Jwk::from(secret(1).public())).unwrap();
+    cluster.cli_ok(&format!(
+        "committee found --yes --no-comparison --out founding.json --seat absent={key}"
+    ));
+    let uncertified = cluster.propose(1, "Door").proposal;
+    cluster.cli_ok(&format!("proposals cancel {uncertified}"));
+    let options = "default --dir out --accept-founding founding.json";
+    cluster.cli_ok(&format!("space export {options}"));
+    let said = cluster.cli_ok(&format!("space record-export {options}"));
+    assert!(said.contains("the first 1 of 2"), "{said}");
 }

@@ -19,6 +19,14 @@ pub(crate) struct ExportTrust {
 }
 
 impl ExportTrust {
+    /// Returns the ordinal before which the cluster had no committee, as far as the trusted files show it.
+    pub(crate) fn first_certified_closing(&self) -> u64 {
+        let founded = self.foundings.iter().map(|it| it.committee.since.0).min();
+        founded
+            .filter(|_| self.genesis.committee().is_none())
+            .unwrap_or(1)
+    }
+
     /// Recounts a bundle, and returns its certified statement. Messages call the file `shown`.
     pub(crate) fn recount(&self, bundle: &Path, shown: &Path) -> Result<Statement, Failure> {
         let (file, mut made) = (trusted::open_bundle(bundle)?, Vec::<Check>::new());
