@@ -188,7 +188,8 @@ impl RaftNode {
             submitter: submitter.clone(),
             offsets: Arc::clone(&offsets),
             replication_timeout: settings.replication_timeout,
-            urgent,
+            urgent: urgent.clone(),
+            roster: Arc::clone(&roster),
         };
         let unfinished = UnfinishedWrites::default();
         let log = LogStore {
@@ -265,6 +266,8 @@ impl RaftNode {
             admission,
             failover: failover.clone(),
             reach: reach.clone(),
+            roster: Arc::clone(&roster),
+            urgent,
             receiver: Arc::new(TransferReceiver::new(
                 screening,
                 store,

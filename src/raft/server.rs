@@ -17,11 +17,13 @@ use tokio::sync::watch;
 use tokio::time::timeout;
 
 use crate::admission::{Admission, Decline};
+use crate::apply::roster::Roster;
 use crate::apply::state::Core;
 use crate::clock::Clock;
 use crate::leader_access::RaftLeadership;
 use crate::leadership::failover::Failover;
 use crate::leadership::reach::LeaderReach;
+use crate::log::commits::UrgentCommits;
 use crate::protocol::screening::{Rejection, Screening};
 use crate::protocol::snapshot_transfer::TransferReceiver;
 use crate::reads::read_index;
@@ -44,6 +46,8 @@ pub(crate) struct Handlers {
     pub(crate) admission: Arc<dyn Admission>,
     pub(crate) failover: Failover,
     pub(crate) reach: LeaderReach,
+    pub(crate) roster: Arc<Roster>,
+    pub(crate) urgent: UrgentCommits,
     pub(crate) receiver: Arc<TransferReceiver>,
 }
 
@@ -284,9 +288,11 @@ impl Handlers {
     async fn barrier(&self, from: Peer, body: Bytes) -> Result<Bytes, PeerRefusal> {
         self.reach.record_call(from.node_id);
         let wire::Barrier::V1 = wire::decode(&body).map_err(|error| error.to_refusal())?;
-        Ok(wire::encode(&wire::BarrierAnswer::V1 {
-            index: read_index(&self.core).await,
-        }))
+        let index = read_index(&self.core).await;
+        if let Some(index) = index.filter(|_| self.roster.is_learner(from.node_id.get())) {
+            self.urgent.add(index);
+        }
+        Ok(wire::encode(&wire::BarrierAnswer::V1 { index }))
     }
 
     fn clock_time(&self, body: &[u8]) -> Result<Bytes, PeerRefusal> {

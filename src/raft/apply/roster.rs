@@ -24,6 +24,7 @@ use crate::types::RawId;
 #[derive(Debug, Default)]
 struct KnownMembers {
     members: BTreeSet<RawId>,
+    learners: BTreeSet<RawId>,
     used: BTreeSet<RawId>,
     leader: Option<RawId>,
 }
@@ -72,6 +73,7 @@ impl Roster {
             .nodes()
             .map(|(id, _)| *id)
             .collect();
+        known.learners = state.membership.membership().learner_ids().collect();
         known.used.clone_from(&state.used);
     }
 
@@ -90,6 +92,11 @@ impl Roster {
             .unwrap_or_else(PoisonError::into_inner)
             .used
             .contains(&node)
+    }
+
+    pub(crate) fn is_learner(&self, node: RawId) -> bool {
+        let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
+        known.learners.contains(&node)
     }
 
     pub(crate) fn removed_members(&self) -> Vec<RawId> {

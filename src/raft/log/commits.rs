@@ -4,14 +4,18 @@
 //! So a write of a single client needs one message to each follower instead of two. Even appends with entries do not
 //! always carry the newest commit index. Followers then apply several entries at once, which is cheaper than waking up
 //! for each entry. A commit index is sent at once if another node waits for an entry.
+//!
+//! No commit waits for a learner, such as a witness. So a learner gets its entries only as often as a new commit index,
+//! and writes them with one sync.
 
 use std::time::Duration;
 
 use futures::{Stream, StreamExt, stream};
 use openraft::raft::AppendEntriesRequest;
 use tokio::sync::watch;
-use tokio::time::{Instant, sleep};
+use tokio::time::{Instant, sleep, timeout_at};
 
+use crate::record;
 use crate::types::{LogId, Types};
 
 /// How long a commit index waits for entries with which it can be sent. A single client normally sends its next write
@@ -20,6 +24,8 @@ use crate::types::{LogId, Types};
 const COMMIT_DELAY: Duration = Duration::from_millis(5);
 /// For this time after a commit index was sent, appends with entries carry no newer one.
 const COMMIT_INTERVAL: Duration = Duration::from_millis(10);
+/// After an append of this size, a learner gets the next one without a pause, since it may be catching up.
+const LARGE_APPEND_BYTES: usize = 32 << 10;
 
 /// The index of the last entry that other nodes wait to apply. The initial value is 0, the index of the entry that
 /// founds the cluster, because no node waits for that entry.
@@ -29,7 +35,7 @@ pub(crate) struct UrgentCommits(watch::Sender<u64>);
 impl UrgentCommits {
     /// Records that other nodes wait for this committed entry.
     pub(crate) fn add(&self, index: u64) {
-        self.0.send_replace(index);
+        self.0.send_modify(|last| *last = index.max(*last));
     }
 
     pub(crate) fn subscribe(&self) -> watch::Receiver<u64> {
@@ -44,6 +50,7 @@ impl UrgentCommits {
 pub(crate) fn throttle_commits<S>(
     input: S,
     urgent: watch::Receiver<u64>,
+    is_learner: impl Fn() -> bool + Send,
 ) -> impl Stream<Item = AppendEntriesRequest<Types>> + Send
 where
     S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
@@ -53,11 +60,18 @@ where
         urgent,
         last_sent: None,
         unsent: None,
+        learner_pause: None,
     };
-    stream::unfold(throttle, |mut throttle| async move {
-        let request = throttle.next().await?;
-        Some((request, throttle))
-    })
+    stream::unfold(
+        (throttle, is_learner),
+        |(mut throttle, is_learner)| async move {
+            let request = match is_learner() && throttle.unsent.is_none() {
+                true => throttle.next_for_learner().await?,
+                false => throttle.next_for_voter().await?,
+            };
+            Some((request, (throttle, is_learner)))
+        },
+    )
 }
 
 /// Decides which commit indexes are sent to one follower.
@@ -68,14 +82,38 @@ struct CommitThrottle<S> {
     last_sent: Option<(LogId, Instant)>,
     /// An append without entries, for the commit index that the last entries did not carry.
     unsent: Option<AppendEntriesRequest<Types>>,
+    /// The time until which a learner gets no further append, unless a commit is urgent.
+    learner_pause: Option<Instant>,
 }
 
 impl<S> CommitThrottle<S>
 where
     S: Stream<Item = AppendEntriesRequest<Types>> + Unpin,
 {
-    async fn next(&mut self) -> Option<AppendEntriesRequest<Types>> {
-        let sent_index = self.last_sent.map_or(0, |(commit, _)| commit.index);
+    fn sent_index(&self) -> u64 {
+        self.last_sent.map_or(0, |(commit, _)| commit.index)
+    }
+
+    /// openraft reads the log only when it is asked for an append, so the append has all entries of the pause.
+    async fn next_for_learner(&mut self) -> Option<AppendEntriesRequest<Types>> {
+        if let Some(until) = self.learner_pause {
+            let sent_index = self.sent_index();
+            let urgent = self.urgent.wait_for(|index| *index > sent_index);
+            drop(timeout_at(until, urgent).await);
+        }
+        let request = self.input.next().await?;
+        let entries = request.entries.iter();
+        let bytes: usize = entries
+            .map(|entry| record::encode(&entry.payload).len())
+            .sum();
+        let now = Instant::now();
+        self.learner_pause = (bytes < LARGE_APPEND_BYTES).then_some(now + COMMIT_INTERVAL);
+        self.last_sent = request.leader_commit.map(|commit| (commit, now));
+        Some(request)
+    }
+
+    async fn next_for_voter(&mut self) -> Option<AppendEntriesRequest<Types>> {
+        let sent_index = self.sent_index();
         let mut request = match self.unsent.take() {
             Some(unsent) => unsent,
             None => self.input.next().await?,
@@ -142,7 +180,7 @@ mod tests {
     async fn a_commit_is_sent_with_the_next_entry_unless_it_is_urgent() {
         let urgent = UrgentCommits::default();
         let (appends, input) = mpsc::unbounded();
-        let output = throttle_commits(input, urgent.subscribe());
+        let output = throttle_commits(input, urgent.subscribe(), || false);
         let mut output = std::pin::pin!(output);
 
         appends.unbounded_send(append(4, None)).unwrap();
@@ -189,7 +227,7 @@ mod tests {
     async fn entries_carry_a_new_commit_only_after_a_pause() {
         let urgent = UrgentCommits::default();
         let (appends, input) = mpsc::unbounded();
-        let output = throttle_commits(input, urgent.subscribe());
+        let output = throttle_commits(input, urgent.subscribe(), || false);
         let mut output = std::pin::pin!(output);
         let began = Instant::now();
         for (committed, entry, expected) in [(4, 5, 4), (5, 6, 4), (6, 7, 4)] {
@@ -229,5 +267,31 @@ mod tests {
             more.is_err(),
             "an append was sent although the commit is not new"
         );
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_learner_waits_for_more_entries_unless_they_are_urgent_or_many() {
+        let urgent = UrgentCommits::default();
+        let (appends, input) = mpsc::unbounded();
+        let output = throttle_commits(input, urgent.subscribe(), || true);
+        let mut output = std::pin::pin!(output);
+        let mut delay_of = async |request: AppendEntriesRequest<Types>| {
+            let (began, expected) = (Instant::now(), read(Some(request.clone())));
+            appends.unbounded_send(request).unwrap();
+            assert_eq!(read(output.next().await), expected);
+            began.elapsed()
+        };
+        assert_eq!(delay_of(append(4, Some(5))).await, Duration::ZERO);
+        assert_eq!(delay_of(append(5, Some(6))).await, COMMIT_INTERVAL);
+        assert_eq!(delay_of(append(6, None)).await, COMMIT_INTERVAL);
+
+        urgent.add(7);
+        urgent.add(6);
+        assert_eq!(delay_of(append(7, Some(7))).await, Duration::ZERO);
+
+        let mut large = append(9, Some(8));
+        large.entries[0].payload = Payload::Normal(record::command(0, &[0; LARGE_APPEND_BYTES]));
+        assert_eq!(delay_of(large).await, COMMIT_INTERVAL);
+        assert_eq!(delay_of(append(9, Some(9))).await, Duration::ZERO);
     }
 }

@@ -26,6 +26,7 @@ use openraft::type_config::alias::SnapshotOf;
 use tokio::time::timeout;
 
 use crate::addresses::MemberAddresses;
+use crate::apply::roster::Roster;
 use crate::clock::check::ClockOffsets;
 use crate::log::commits::{self, UrgentCommits};
 use crate::log::set_back::Acknowledgements;
@@ -52,6 +53,7 @@ pub(crate) struct NodeClients {
     pub(crate) acknowledgements: Arc<Acknowledgements>,
     pub(crate) replication_timeout: Duration,
     pub(crate) urgent: UrgentCommits,
+    pub(crate) roster: Arc<Roster>,
 }
 
 impl NodeClients {
@@ -157,7 +159,9 @@ impl RaftClient {
         let input = stream::iter([first]).chain(input);
         let sent = Arc::new(AtomicU64::new(0));
         let counter = Arc::clone(&sent);
-        let input = commits::throttle_commits(input, self.network.urgent.subscribe());
+        let (roster, target) = (Arc::clone(&self.network.roster), self.target);
+        let is_learner = move || roster.is_learner(target);
+        let input = commits::throttle_commits(input, self.network.urgent.subscribe(), is_learner);
         let frames = input.map(move |request| {
             counter.fetch_add(1, Ordering::Relaxed);
             wire::append_to_wire(&request)
