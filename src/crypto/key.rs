@@ -16,7 +16,6 @@ mod secret;
 use std::fmt;
 
 use aws_lc_rs::signature::{ED25519, VerificationAlgorithm as _};
-use ed25519_dalek::VerifyingKey;
 use serde::de::{Deserialize, Deserializer};
 use serde::ser::{Serialize, Serializer};
 use thiserror::Error;
@@ -71,23 +70,10 @@ pub enum PublicKeyError {
 pub struct BadSignature;
 
 impl PublicKey {
-    /// Parses and checks an encoded point. This takes about as long as verifying a signature,
-    /// because it multiplies the point by the group order.
+    /// Parses and checks an encoded point. For a new key, this takes about as long as verifying a signature, because
+    /// it multiplies the point by the group order.
     pub fn from_bytes(bytes: &[u8; PUBLIC_KEY_LEN]) -> Result<Self, PublicKeyError> {
-        let key = VerifyingKey::from_bytes(bytes).map_err(|_| PublicKeyError::NotOnCurve)?;
-        let point = key.to_edwards();
-        if VerifyingKey::from(point).as_bytes() != bytes {
-            return Err(PublicKeyError::NotCanonical);
-        }
-        if *bytes == IDENTITY {
-            return Err(PublicKeyError::Identity);
-        }
-        if point.is_small_order() {
-            return Err(PublicKeyError::SmallOrder);
-        }
-        if !point.is_torsion_free() {
-            return Err(PublicKeyError::MixedOrder);
-        }
+        points::POINTS.check(bytes)?;
         Ok(Self(*bytes))
     }
 

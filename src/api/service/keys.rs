@@ -1,6 +1,6 @@
 //! Finds the keys with which signed statements are verified.
 //!
-//! Reading an agent checks its key, which takes as long as verifying a signature, so keys are cached by thumbprint. A
+//! Reading an agent can take as long as verifying a signature, so keys are cached by thumbprint. A
 //! cached key cannot make the node accept a ballot or proposal that the ledger would refuse: a thumbprint always
 //! identifies the same key, no two agents share a key, and the ledger compares it with the agent's current keys. Orders
 //! are different: in a cluster without a committee, nobody checks their key again after this node, so it is read from
@@ -10,7 +10,9 @@ use std::collections::HashMap;
 use std::sync::{PoisonError, RwLock};
 
 use aegis_crypto::{Jws, JwsError, Kid, PublicKey, Typ};
-use aegis_ledger::{AgentId, JTI_BYTES_MAX, Refusal, STATEMENT_BYTES_MAX, query};
+use aegis_ledger::{
+    AgentId, Archive, ArchiveError, JTI_BYTES_MAX, Refusal, STATEMENT_BYTES_MAX, query,
+};
 
 use super::{CallerIdentity, Service};
 use crate::backend::Consistency;
@@ -81,6 +83,16 @@ pub(super) enum SignerKey {
 }
 
 impl SignerKey {
+    fn read(archive: &dyn Archive, signer: &ClaimedSigner) -> Result<Self, ArchiveError> {
+        Ok(match query::agent(archive, &signer.agent)? {
+            None => Self::UnknownAgent,
+            Some(agent) => match agent.bound_key(&signer.kid) {
+                Some(bound) => Self::Known(bound.key.into()),
+                None => Self::OtherKey(agent.kid),
+            },
+        })
+    }
+
     /// Returns the key, or an error if the agent or the key is unknown.
     pub(super) fn known(
         self,
@@ -101,13 +113,16 @@ impl Service {
         identity: &CallerIdentity,
         signer: &ClaimedSigner,
     ) -> Result<SignerKey, Problem> {
-        match self.keys.get(&signer.agent, &signer.kid) {
-            Some(key) => Ok(SignerKey::Known(key)),
-            None => {
-                let found = self.look_up(identity, vec![signer.clone()]).await?;
-                Ok(found.into_iter().next().unwrap_or(SignerKey::UnknownAgent))
-            }
+        if let Some(key) = self.keys.get(&signer.agent, &signer.kid) {
+            return Ok(SignerKey::Known(key));
         }
+        // Reading one agent takes less time than handing the read to another thread.
+        let view = self.backend.view(Consistency::Stale).await?;
+        let SignerKey::Known(key) = SignerKey::read(&*view.archive, signer)? else {
+            return self.present_key(identity, signer).await;
+        };
+        self.keys.insert(signer.agent.clone(), signer.kid, key);
+        Ok(SignerKey::Known(key))
     }
 
     /// The key of a signer according to the cluster's latest state.
@@ -176,13 +191,7 @@ impl Service {
         let view = self.backend.view(consistency).await?;
         let found = self.off_thread(identity.holder(), view, move |archive| {
             let look_up = |signer: ClaimedSigner| {
-                let key = match query::agent(archive, &signer.agent)? {
-                    None => SignerKey::UnknownAgent,
-                    Some(agent) => match agent.bound_key(&signer.kid) {
-                        Some(bound) => SignerKey::Known(bound.key.into()),
-                        None => SignerKey::OtherKey(agent.kid),
-                    },
-                };
+                let key = SignerKey::read(archive, &signer)?;
                 Ok((signer, key))
             };
             signers

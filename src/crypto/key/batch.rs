@@ -14,6 +14,7 @@ use curve25519_dalek::traits::{IsIdentity as _, VartimeMultiscalarMul as _};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest as _, Sha512};
 
+use super::points::POINTS;
 use super::{BadSignature, IDENTITY, PublicKey, SIGNATURE_LEN};
 use crate::factors::random_factors;
 
@@ -64,7 +65,7 @@ impl Equation {
             r: (*r != IDENTITY).then_some(CompressedEdwardsY(*r))?,
             s: Scalar::from_canonical_bytes(*s).into_option()?,
             k: Scalar::from_bytes_mod_order_wide(&hash.finalize().into()),
-            a: key.point()?,
+            a: POINTS.decode(&key.0)?,
         })
     }
 }

@@ -41,8 +41,8 @@ fn unchecked(point: EdwardsPoint) -> PublicKey {
 }
 
 /// The same key for `ed25519-dalek`, with which this module compares its results.
-fn dalek(key: &PublicKey) -> VerifyingKey {
-    VerifyingKey::from_bytes(&key.0).unwrap()
+fn dalek(key: &PublicKey) -> ed25519_dalek::VerifyingKey {
+    ed25519_dalek::VerifyingKey::from_bytes(&key.0).unwrap()
 }
 
 fn jwk(json: &str) -> Result<Jwk, JsonError> {
