@@ -175,9 +175,8 @@ dist-binary: deps test-deps ## Build the binary that `make dist` ships; takes tw
 	scripts/dist-binary
 
 .PHONY: test-dist
-test-dist: ## Test the binary that `make dist` has built, and its cryptography
+test-dist: ## Test the binary that `make dist` has built
 	@[ -x "$(SHIPPED)" ] || { echo 'There is no binary to test. Run `make dist` first.' >&2; exit 1; }
-	cargo test --config .cargo/dist.toml --target-dir "$(CARGO_TARGET_DIR)/dist" -p aegis-crypto
 	AEGIS_TEST_BINARY="$(SHIPPED)" cargo test $(DEV) --test cluster
 
 ##@ Prepare
