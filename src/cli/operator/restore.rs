@@ -260,6 +260,7 @@ fn create_nodes(
             "ended_again": restored.ended_again,
             "to_end_again": restored.to_end_again,
             "repeated_votes": restored.repeated_votes,
+            "cancelled_votes": restored.cancelled_votes,
             "overdue": restored.overdue,
             "has_signers": restored.has_signers,
             "numbers_from": restored.numbers_from,

@@ -344,10 +344,7 @@ impl Ledger {
         &mut self,
         tx: &mut Transaction<'_>,
     ) -> Result<(), ArchiveError> {
-        let open = self
-            .agenda
-            .records()
-            .filter(|it| it.status == Status::Voting && it.meeting().is_some());
+        let open = self.agenda.records().filter(|it| it.is_open_in_meeting());
         let open: Vec<_> = open.map(|record| record.no).collect();
         open.into_iter()
             .try_for_each(|no| self.close(tx, no, Outcome::Cancelled))

@@ -229,3 +229,20 @@ fn the_minutes_verify_although_the_committee_changes_during_a_vote() {
         "{said}"
     );
 }
+
+#[test]
+fn a_restore_says_that_it_cancels_the_open_vote_of_a_meeting() {
+    let mut cluster = begun(Cluster::with_committee());
+    tied_vote(&mut cluster);
+    cluster.cli_ok("snapshot save open");
+    cluster.skip(minutes(24 * 60));
+    let said = cluster.restore("open");
+    assert!(
+        said.contains(&format!("Tell their chairs:\n  {MOTION}")),
+        "{said}"
+    );
+    assert_eq!(said.matches(MOTION).count(), 1, "{said}");
+    cluster.shown(2, &format!("/proposals/{MOTION}"), |it| {
+        it["status"] == "cancelled"
+    });
+}

@@ -31,6 +31,10 @@ pub(super) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
         &restored.repeated_votes,
     );
     list(
+        "These votes of meetings are cancelled, even if people have seen a result. Tell their chairs:",
+        &restored.cancelled_votes,
+    );
+    list(
         "These proposals go on as soon as the nodes start, without the ballots, appeals and rulings that are lost. Their\n\
          outcome may differ from the one that people have seen, so tell the electors:",
         &restored.overdue,

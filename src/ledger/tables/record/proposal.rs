@@ -452,4 +452,10 @@ impl ProposalRecord {
         let frozen = self.frozen.as_ref()?;
         frozen.counting.later.meeting.zip(frozen.meeting)
     }
+
+    /// A restore cancels such a vote.
+    #[must_use]
+    pub fn is_open_in_meeting(&self) -> bool {
+        self.status == Status::Voting && self.meeting().is_some()
+    }
 }

@@ -117,12 +117,15 @@ impl Amendment<'_> {
             base: archive,
             pending: &pending,
         };
-        let secret_votes = query::secret_votes(&amended)?;
+        let cancelled = proposals::open_in_meetings(&amended)?;
+        let mut secret_votes = query::secret_votes(&amended)?;
+        secret_votes.retain(|no| !cancelled.contains(no));
         let overdue = proposals::overdue(&amended, LedgerTime(now_us / 1_000))?;
         let result = RestoreResult {
             ended_again: ended,
             to_end_again: left,
             repeated_votes: secret_votes.iter().map(ToString::to_string).collect(),
+            cancelled_votes: cancelled.iter().map(ToString::to_string).collect(),
             overdue,
             has_signers: query::signers_state(archive)?.is_some_and(|it| it.is_used()),
             numbers_from: last + 1,

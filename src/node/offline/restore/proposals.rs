@@ -17,9 +17,22 @@ pub(super) const fn cancel(proposal: ProposalNo) -> Command {
 
 /// Returns the proposals that can still be cancelled.
 pub(super) fn undecided(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
+    matching(archive, |record| {
+        record.status.is_active() || record.status == Status::Halted
+    })
+}
+
+pub(super) fn open_in_meetings(archive: &dyn Archive) -> Result<Vec<ProposalNo>, ArchiveError> {
+    matching(archive, ProposalRecord::is_open_in_meeting)
+}
+
+fn matching(
+    archive: &dyn Archive,
+    matches: fn(&ProposalRecord) -> bool,
+) -> Result<Vec<ProposalNo>, ArchiveError> {
     let mut found = Vec::new();
     ProposalRecord::each(archive, &[], None, |_, record: ProposalRecord| {
-        if record.status.is_active() || record.status == Status::Halted {
+        if matches(&record) {
             found.push(record.no);
         }
         Ok(())
@@ -49,6 +62,7 @@ fn running_period(record: &ProposalRecord) -> Option<(&'static str, LedgerTime)>
     let frozen = record.frozen.as_ref();
     let frozen = frozen.filter(|_| record.kind != ProposalType::Approval)?;
     match record.status {
+        _ if record.is_open_in_meeting() => None,
         // Secret votes begin again, with a new deadline.
         Status::Voting if frozen.joint_key.is_none() => Some(("voting", frozen.deadline)),
         Status::Approved | Status::Executed => Some(("the time for appeals", record.next_at?)),

@@ -19,6 +19,8 @@ pub struct RestoreResult {
     pub to_end_again: Vec<String>,
     /// The secret votes whose ballots are void, and which begin again.
     pub repeated_votes: Vec<String>,
+    /// The open votes of meetings, which are cancelled.
+    pub cancelled_votes: Vec<String>,
     /// The proposals whose time for ballots, appeals or rulings has ended since the snapshot, each with an explanation.
     pub overdue: Vec<String>,
     /// Whether the cluster has signers, whose keys change.
