@@ -33,7 +33,7 @@ pub(super) async fn record_export(
 ) -> Result<(), Failure> {
     let (space, folder) = (client.in_space(&args.name), ExportFolder(&args.dir));
     let trust = export::trust(&space, args).await?;
-    let certified_from = match space.has_committee(&trust.genesis).await? {
+    let certified_from = match trust.has_committee(&space).await? {
         true => trust.first_certified_closing(),
         false => u64::MAX,
     };

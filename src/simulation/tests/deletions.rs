@@ -250,6 +250,7 @@ fn a_recorded_export_ends_before_a_decision_whose_certificate_is_late() {
 fn an_export_needs_no_certificate_for_a_decision_from_before_the_first_committee() {
     let mut cluster = begun(Cluster::of(1));
     cluster.decide(1, "Roof");
+    cluster.cli_ok("snapshot save unfounded");
     let key = serde_json::to_string(&Jwk::from(secret(1).public())).unwrap();
     cluster.cli_ok(&format!(
         "committee found --yes --no-comparison --out founding.json --seat absent={key}"
@@ -260,4 +261,9 @@ fn an_export_needs_no_certificate_for_a_decision_from_before_the_first_committee
     cluster.cli_ok(&format!("space export {options}"));
     let said = cluster.cli_ok(&format!("space record-export {options}"));
     assert!(said.contains("the first 1 of 2"), "{said}");
+
+    // The node now denies the founding that the user trusts.
+    cluster.restore("unfounded");
+    let denied = cluster.cli("space export default --dir denied --accept-founding founding.json");
+    assert!(denied.stderr.contains("no committee"), "{}", denied.stderr);
 }

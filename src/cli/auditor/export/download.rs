@@ -71,7 +71,7 @@ impl<'e> Exporter<'e> {
     ) -> Result<Self, Failure> {
         folder.write(GENESIS, &String::from_utf8_lossy(trust.genesis.bytes()))?;
         let mut epochs = None;
-        if client.has_committee(&trust.genesis).await? {
+        if trust.has_committee(client).await? {
             let changes = committee_changes(client).await?;
             epochs = Some(trust.epochs(&changes)?);
             let lines = changes

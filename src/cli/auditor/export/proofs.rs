@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use aegis_answers::results::Decision;
-use aegis_client::trusted;
+use aegis_client::{Client, trusted};
 use aegis_crypto::Certificate;
 use aegis_ledger::{Document, Founding, Genesis, SpaceId, Statement};
 use aegis_verify::{BundleFile, Check, Checks, EpochError, Epochs, Pin, VerifyError};
@@ -19,6 +19,11 @@ pub(crate) struct ExportTrust {
 }
 
 impl ExportTrust {
+    /// Asks the node only if the trusted files show no committee.
+    pub(crate) async fn has_committee(&self, client: &Client) -> Result<bool, Failure> {
+        Ok(!self.foundings.is_empty() || client.has_committee(&self.genesis).await?)
+    }
+
     /// Returns the ordinal before which the cluster had no committee, as far as the trusted files show it.
     pub(crate) fn first_certified_closing(&self) -> u64 {
         let founded = self.foundings.iter().map(|it| it.committee.since.0).min();
