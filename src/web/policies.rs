@@ -53,9 +53,9 @@ impl SpacePolicies {
         let weighted = self.weighted_by(PowerSource::Weight);
         match weighted.len() {
             count if count == self.0.len() => None,
-            0 => Some(t!("member-votes-here-do")),
+            0 => Some(t!("member-weights-unused")),
             _ => Some(t!(
-                "member-only-votes-use",
+                "member-weights-in-categories",
                 categories = Text::list(weighted)
             )),
         }
