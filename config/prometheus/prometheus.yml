@@ -20,6 +20,7 @@ scrape_configs:
           - 10.0.0.1:8003
           - 10.0.0.2:8003
           - 10.0.0.3:8003
+          # Remove the next line if the cluster has three nodes.
           - 10.0.0.4:8003
   # The registrar, the notifier and the relay get a job each, with the address in their option --metrics-listen.
   # - job_name: aegis-notifier

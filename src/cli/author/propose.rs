@@ -210,8 +210,8 @@ struct Flags {
     /// Make it a standing vote: approve it as soon as it has been passing for this long without a break, like 7d
     #[arg(long, value_name = "DURATION", value_parser = parse_seconds, hide_short_help = true)]
     hold: Option<u64>,
-    /// The largest number of voting rounds, up to the policy's limit (normally 1). If a round misses its quorum or
-    /// threshold, the next one begins
+    /// The largest number of voting rounds, up to the policy's limit (normally 1). If a round misses its quorum, or
+    /// neither side reaches the threshold, the next one begins
     #[arg(long, value_name = "N", hide_short_help = true)]
     rounds: Option<u32>,
     /// Who can vote: agents like ada,ben, or a filter like {"types": ["human"]}; by default everybody. Add "attested":
