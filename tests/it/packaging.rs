@@ -22,6 +22,21 @@ fn the_image_is_built_with_a_toolchain_that_is_new_enough() {
     );
 }
 
+/// The flags for direct calls in `.cargo/config.toml` must not leave the tables of addresses writable.
+#[test]
+fn the_binary_has_full_relro() {
+    let mut readelf = Command::new("readelf");
+    let output = readelf
+        .args(["--dynamic", "--segments", bin()])
+        .output()
+        .unwrap();
+    let shown = String::from_utf8(output.stdout).unwrap();
+    assert!(
+        shown.contains("BIND_NOW") && shown.contains("GNU_RELRO"),
+        "{shown}"
+    );
+}
+
 #[test]
 fn compose_yaml_names_only_existing_files_volumes_and_services() {
     let text = read("compose.yaml");
