@@ -18,3 +18,4 @@ mod meetings;
 mod seeds;
 mod snapshots;
 mod support;
+mod witnesses;
