@@ -60,7 +60,7 @@ pub struct Policy {
     /// The last reported consciousness level below which an agent may not vote.
     #[serde(with = "decimal")]
     pub awareness_floor: Ppb,
-    /// The reputation below which a ballot is excluded from the tally; 0 excludes none.
+    /// The behaviour score below which a ballot is excluded from the tally; 0 excludes none.
     #[serde(with = "decimal")]
     pub reputation_threshold: Ppb,
     /// When voting ends early.

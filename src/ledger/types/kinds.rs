@@ -390,7 +390,7 @@ pub enum EvidenceKind {
     ExtremeConfidence,
     /// There is hardly any justification.
     ThinJustification,
-    /// The agent's reputation is below the policy's threshold.
+    /// The agent's behaviour score is below the policy's threshold.
     LowReputation,
     /// An analyser reported the ballot.
     Analysed,
