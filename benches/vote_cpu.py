@@ -3,9 +3,10 @@
 
     benches/vote_cpu.py --beside OTHER_BINARY... [--clients 1,256] [--committee no,yes] [--turns 30]
 
-Run `make release` first. All clusters run at the same time, and get their ballots in short turns. So a machine whose
-speed changes from second to second slows them alike. The figures are medians of the turns. The ratios compare a turn with
-the same turn of the first other binary. TCP segments are counted for the whole machine, so they include the client's two.
+Run `make release` first. All clusters run at the same time, and get their ballots in short turns. So a machine
+whose speed changes from second to second slows them alike. The figures are medians of the turns. The ratios
+compare a turn with the same turn of the first other binary. TCP segments are counted for the whole machine, so
+they include the client's two, and the heartbeats of all clusters.
 """
 
 import argparse
