@@ -16,6 +16,14 @@ pub async fn record_export(group: &Group) {
     let record = format!("space record-export {SPACE} --dir export");
     step(owner.run(&record).await.unwrap());
     group.record.mark_export();
+    // The week begins with the rule's order, which a later log entry gives.
+    let is_ordered = |list: &Value| ballot_orders(list).next().is_some();
+    owner.wait_for("/erasures?limit=1000", is_ordered).await;
+}
+
+fn ballot_orders(list: &Value) -> impl Iterator<Item = &Value> {
+    let orders = list["erasures"].as_array().unwrap().iter();
+    orders.filter(|order| order["ballots"].is_object())
 }
 
 async fn export(owner: &Shell, space: &str, folder: &str) {
@@ -31,11 +39,7 @@ async fn export(owner: &Shell, space: &str, folder: &str) {
 }
 
 pub async fn assert_ballots_are_deleted(group: &Group) {
-    let is_done = |list: &Value| {
-        let orders = list["erasures"].as_array().unwrap().iter();
-        let mut orders = orders.filter(|order| order["ballots"].is_object());
-        orders.any(|order| order["status"] == "done")
-    };
+    let is_done = |list: &Value| ballot_orders(list).any(|order| order["status"] == "done");
     let owner = &group.residents[0];
     owner.wait_for("/erasures?limit=1000", is_done).await;
     let proposals = owner.proposals("limit=1000").await;
