@@ -117,7 +117,7 @@ def measure(clusters: list[Cluster], clients: int, turns: int) -> list[list[Cost
 
 
 def cells(own: list[Costs], other: list[Costs]) -> list[str]:
-    usual = Costs(*map(median, zip(*own)))
+    usual = Costs(*(median(column) for column in zip(*own)))
     time_ratio = median(mine.time_us / theirs.time_us for mine, theirs in zip(own, other))
     cpu_ratio = median(mine.cpu_us / theirs.cpu_us for mine, theirs in zip(own, other))
     return [f"{usual.time_us:,.0f}", f"{time_ratio:.2f}", f"{usual.cpu_us:,.0f}", f"{cpu_ratio:.2f}",
