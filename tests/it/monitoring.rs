@@ -10,6 +10,8 @@ use aegis_api::metrics::NAMES;
 use saphyr::{LoadableYamlNode, Yaml};
 use serde_json::Value;
 
+use crate::paths::sources;
+
 /// The suffixes that Prometheus adds to the name of a histogram.
 const HISTOGRAM_SERIES: [&str; 3] = ["_bucket", "_sum", "_count"];
 
@@ -303,6 +305,27 @@ fn the_guide_lists_every_metric_and_no_other() {
             .filter(|name| is_ours(name))
             .collect();
         assert_eq!(listed, names);
+    }
+}
+
+#[test]
+fn the_manual_lists_every_alarm_and_no_other() {
+    let page = read("docs/reference/alarms.md");
+    let cells = page.lines().filter_map(|line| line.split('|').nth(1));
+    let listed: BTreeSet<_> = cells
+        .flat_map(|cell| cell.split('`').skip(1).step_by(2))
+        .collect();
+    let files = sources(&project("src")).into_iter();
+    let code: String = files
+        .map(|file| fs::read_to_string(file).unwrap())
+        .filter(|code| code.contains("Alarm::new("))
+        .collect();
+    let calls = code.split("Alarm::new(\"").skip(1);
+    let raised: BTreeSet<_> = calls.filter_map(|call| call.split('"').next()).collect();
+    assert!(raised.len() > 20, "only {raised:?} were found");
+    assert_eq!(Vec::from_iter(raised.difference(&listed)), [&""; 0]);
+    for alarm in listed {
+        assert!(code.contains(&format!("\"{alarm}\"")), "no {alarm}");
     }
 }
 

@@ -135,7 +135,7 @@ fn is_page(path: &str) -> bool {
 }
 
 /// The Rust files and templates in a folder, without those of tests.
-fn sources(path: &Path) -> Vec<PathBuf> {
+pub(crate) fn sources(path: &Path) -> Vec<PathBuf> {
     if path.file_stem().unwrap() == "tests" {
         return Vec::new();
     }
