@@ -132,7 +132,7 @@ async fn awaiting_votes(client: &Client, agent: &AgentId) -> Result<(String, boo
 }
 
 /// Joins the first names, and adds the number of the others.
-fn shown(names: impl Iterator<Item = String>) -> Option<String> {
+pub(crate) fn shown(names: impl Iterator<Item = String>) -> Option<String> {
     let names: Vec<String> = names.collect();
     let first = names.iter().take(NAMES_SHOWN).cloned().collect::<Vec<_>>();
     let first = first.join(", ");

@@ -16,8 +16,10 @@ use crate::auditor::export::folder::ExportFolder;
 use crate::auditor::export::{self, ExportArgs};
 use crate::auditor::verify::export::{VerifiedExport, verify_silently};
 use crate::connection::context::Context;
+use crate::connection::electors::shown;
 use crate::connection::orders::OrderSigner;
 use crate::operator::agent::done;
+use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::voter::acts::give;
 
@@ -77,6 +79,7 @@ pub(super) async fn record_export(
             .advise("run `aegis space export` again after the next decision"));
     }
     let mut added = &listed[listed.partition_point(|it| it.ordinal <= after)..covered];
+    confirm_missing_bundles(&mut context.console, &coverage, added)?;
     let answer = loop {
         let (next, rest) = added.split_at(added.len().min(DECISIONS_PER_STATEMENT));
         let last = next.last().unwrap_or(&listed[covered - 1]).ordinal;
@@ -106,6 +109,32 @@ pub(super) async fn record_export(
         listed.len()
     );
     done(context, &answer, words)
+}
+
+/// Only the node says that a bundle is gone, and nobody can recount its decision once the electors are deleted.
+fn confirm_missing_bundles(
+    console: &mut Console,
+    coverage: &Coverage<'_>,
+    added: &[Decision],
+) -> Result<(), Failure> {
+    let missing = added
+        .iter()
+        .filter(|it| it.certified && !coverage.bundled.contains_key(&round_of(it)));
+    let Some(missing) = shown(missing.map(|it| it.proposal_id.to_string())) else {
+        return Ok(());
+    };
+    let doubt = format!(
+        "the node gave no bundle for {missing}, so the export cannot recount them; unless they were erased, export again \
+         from another node"
+    );
+    go_on(console, &doubt)
+}
+
+fn go_on(console: &mut Console, doubt: &str) -> Result<(), Failure> {
+    match console.goes_on(doubt)? {
+        true => Ok(()),
+        false => Err(Failure::say(Exit::Failed, "nothing was changed")),
+    }
 }
 
 pub(super) async fn ballot_retention(
@@ -201,9 +230,7 @@ pub(super) async fn delete(
             "this closes the space {name} now, and in seven days deletes its proposals, its ballots and its members ({members}); \
              `aegis space export` saves them"
         );
-        if !context.console.goes_on(&doubt)? {
-            return Err(Failure::say(Exit::Failed, "nothing was changed"));
-        }
+        go_on(&mut context.console, &doubt)?;
     }
     let token_file = context.global.token_file.as_deref();
     let answer = by

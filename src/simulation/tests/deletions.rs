@@ -15,6 +15,8 @@ use crate::support::{assert_tables_agree, begun, set_seated};
 
 const DAY: Duration = Duration::from_secs(86_400);
 const WORD: &str = "Xylophone9f27";
+const BUNDLE: &str = ".bundle.json";
+const CERTIFICATE: &str = ".certificate.json";
 
 fn order(cluster: &mut Cluster, id: u64, number: u32) -> Option<Value> {
     Some(
@@ -189,6 +191,41 @@ fn a_node_cannot_have_ballots_deleted_that_it_has_left_out_of_an_export() {
     cluster.cli_ok("agent token a1 --out a1.token");
     let said = cluster.cli("audit verify --token-file a1.token").stderr;
     assert!(said.contains("a private or deleted space"), "{said}");
+}
+
+#[test]
+fn an_export_asks_again_for_a_refused_bundle_and_names_those_that_stay_missing() {
+    let mut cluster = begun(Cluster::with_committee());
+    let [refused, erased] = ["Roof", WORD].map(|title| cluster.decide(1, title));
+    for proposal in [&refused, &erased] {
+        cluster.certificate(1, proposal);
+    }
+    cluster.cli_ok(&format!("act erase-proposal {erased}"));
+    cluster.skip(8 * DAY);
+    wait_until_done(&mut cluster, 1);
+    cluster.cli_ok("space export default --dir out");
+
+    // The folder gets the files that a node leaves if it refuses the bundle.
+    let manifest = cluster.read("out/SHA256SUMS");
+    let line = manifest.lines().find(|it| it.ends_with(BUNDLE)).unwrap();
+    let (_, bundle) = line.split_once("  ").unwrap();
+    let name = bundle.replace(BUNDLE, CERTIFICATE);
+    let certificate = cluster.get(1, &format!("/proposals/{refused}/certificate"));
+    let manifest = manifest.replace(line, &format!("{}  {name}", Digest::of(&certificate.text)));
+    let out = cluster.world.path("out");
+    fs::remove_file(out.join(bundle)).unwrap();
+    fs::write(out.join(&name), certificate.text).unwrap();
+    fs::write(out.join("SHA256SUMS"), manifest).unwrap();
+
+    let said = cluster.cli_ok("space export default --dir out");
+    assert!(said.contains("new proofs: 1"), "{said}");
+    assert!(out.join(bundle).exists() && !out.join(name).exists());
+    let warning = format!("no bundle for {erased},");
+    for is_new in [true, false] {
+        let recorded = cluster.cli("space record-export default --dir out");
+        assert!(recorded.stdout.contains("the first 2 of 2"), "{recorded:?}");
+        assert_eq!(recorded.stderr.contains(&warning), is_new, "{recorded:?}");
+    }
 }
 
 /// The node applies the ballots and their deletion at once, before its validator has counted them.

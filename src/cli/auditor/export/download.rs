@@ -136,9 +136,11 @@ impl<'e> Exporter<'e> {
     /// Returns false if the node has no proof of a closing, because a later one has replaced it.
     async fn save_proof(&mut self, listed: &Decision) -> Result<bool, Failure> {
         let (bundle, certificate) = (proof_name(listed, BUNDLE), proof_name(listed, CERTIFICATE));
-        if self.earlier.0.contains_key(&bundle) || self.earlier.0.contains_key(&certificate) {
+        if self.earlier.0.contains_key(&bundle) {
             return Ok(true);
         }
+        // The bundle is requested again, since the node that has refused it may have lied.
+        let has_certificate = self.earlier.0.contains_key(&certificate);
         let path = self.folder.path(&bundle);
         if self.folder.has(&bundle) {
             return self.is_proof_of(listed, &self.trust.recount(&path, &path)?);
@@ -155,10 +157,12 @@ impl<'e> Exporter<'e> {
                     let is_listed = self.is_proof_of(listed, &statement)?;
                     if is_listed {
                         download.keep(FILE_MODE)?;
+                        self.folder.remove(&certificate)?;
                     }
                     is_listed
                 }
                 Err(error) => match error.refusal() {
+                    Some("erased" | "withheld") if has_certificate => return Ok(true),
                     Some("erased" | "withheld") => {
                         self.save_certificate(listed, round, &certificate).await?
                     }
@@ -171,7 +175,7 @@ impl<'e> Exporter<'e> {
                 return Ok(true);
             }
         }
-        Ok(false)
+        Ok(has_certificate)
     }
 
     /// Returns false if a statement is about another closing. Fails if it contradicts the list.
