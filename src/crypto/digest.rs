@@ -9,10 +9,10 @@ use std::str::FromStr;
 
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
-use sha2::{Digest as _, Sha256};
 use thiserror::Error;
 
 use crate::json;
+use crate::sha256::Sha256;
 
 /// The size of a digest in bytes.
 pub const DIGEST_LEN: usize = 32;
@@ -30,7 +30,7 @@ impl Digest {
 
     /// Returns the SHA-256 of `bytes`.
     pub fn of(bytes: impl AsRef<[u8]>) -> Self {
-        Self(Sha256::digest(bytes.as_ref()).into())
+        Sha256::new().chain(bytes.as_ref()).finish()
     }
 
     /// Wraps the bytes of an existing digest.
@@ -175,12 +175,11 @@ impl Hasher {
 
     /// Returns the digest of the record.
     pub fn finish(self) -> Digest {
-        Digest(self.0.finalize().into())
+        self.0.finish()
     }
 
-    fn raw(mut self, bytes: &[u8]) -> Self {
-        self.0.update(bytes);
-        self
+    fn raw(self, bytes: &[u8]) -> Self {
+        Self(self.0.chain(bytes))
     }
 }
 

@@ -34,6 +34,7 @@ pub mod merkle;
 pub mod note;
 mod quoted;
 pub mod secret;
+mod sha256;
 mod signatures;
 pub mod ssh;
 

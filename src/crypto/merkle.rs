@@ -13,9 +13,8 @@ mod frontier;
 mod proof;
 mod verify;
 
-use sha2::{Digest as _, Sha256};
-
 use crate::digest::Digest;
+use crate::sha256::Sha256;
 
 pub use frontier::Frontier;
 pub use proof::{ProveError, SubtreeHashes, consistency_proof, inclusion_proof, root_of};
@@ -25,17 +24,16 @@ const LEAF_PREFIX: [u8; 1] = [0x00];
 const NODE_PREFIX: [u8; 1] = [0x01];
 
 pub fn leaf_hash(leaf: &[u8]) -> Digest {
-    let hash = Sha256::new().chain_update(LEAF_PREFIX).chain_update(leaf);
-    Digest::from_bytes(hash.finalize().into())
+    Sha256::new().chain(&LEAF_PREFIX).chain(leaf).finish()
 }
 
 /// Returns the hash of a node with these children.
 pub fn node_hash(left: &Digest, right: &Digest) -> Digest {
-    let hash = Sha256::new()
-        .chain_update(NODE_PREFIX)
-        .chain_update(left)
-        .chain_update(right);
-    Digest::from_bytes(hash.finalize().into())
+    Sha256::new()
+        .chain(&NODE_PREFIX)
+        .chain(left.as_bytes())
+        .chain(right.as_bytes())
+        .finish()
 }
 
 /// Returns the root of a tree with these leaves. The function needs memory for one digest for each bit of the number of
