@@ -11,7 +11,7 @@ use aegis_ledger::acts::CorrectTime;
 use aegis_ledger::{Act, LedgerTime, Status};
 use clap::Args;
 use jiff::Timestamp;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
@@ -44,6 +44,9 @@ pub(crate) async fn run(
     let ahead_ms = ledger_time.since_ms(acts::now()?);
     let ahead = Duration::from_millis(ahead_ms);
     if ahead <= AHEAD_MAX {
+        if context.wants_json() {
+            return context.console.json(&as_json(&[], &[]));
+        }
         return context.console.line(format_args!(
             "ledger time is {}, which is not ahead of this machine's clock",
             ledger_time.rfc3339()
@@ -65,21 +68,9 @@ pub(crate) async fn run(
     let answer = answer.map_err(|failure| {
         failure.advise("if ledger time still advances, the clock of a node is still ahead: correct that clock first")
     })?;
-    let closed = closed_since(client, corrected_at).await?;
+    let closed = closed_since(client, corrected_at, answer.index).await?;
     if context.wants_json() {
-        let mut shown: Map<String, Value> = answer.read()?;
-        let closed = closed.iter().map(|decision| {
-            json!({
-                "proposal_id": decision.proposal_id, "title": decision.title, "outcome": decision.outcome,
-                "closed_at": decision.closed_at.timestamp(), "votes": decision.votes,
-            })
-        });
-        let restarted = restarted
-            .iter()
-            .map(|vote| json!({"proposal_id": vote.proposal_id, "title": vote.title}));
-        shown.insert("closed_early".to_owned(), closed.collect());
-        shown.insert("started_again".to_owned(), restarted.collect());
-        return context.console.json(&shown);
+        return context.console.json(&as_json(&closed, &restarted));
     }
     let now = self::ledger_time(client).await?;
     context
@@ -120,6 +111,19 @@ pub(crate) async fn run(
     ))
 }
 
+fn as_json(closed: &[Decision], restarted: &[Proposal]) -> Value {
+    let closed = closed.iter().map(|decision| {
+        json!({
+            "proposal_id": decision.proposal_id, "title": decision.title, "outcome": decision.outcome,
+            "closed_at": decision.closed_at.timestamp(), "votes": decision.votes,
+        })
+    });
+    let restarted = restarted
+        .iter()
+        .map(|vote| json!({"proposal_id": vote.proposal_id, "title": vote.title}));
+    json!({"closed_early": Value::from_iter(closed), "started_again": Value::from_iter(restarted)})
+}
+
 /// Returns the open votes that opened after `moment` in ledger time.
 async fn opened_after(client: &Client, moment: Timestamp) -> Result<Vec<Proposal>, Failure> {
     let mut open = client
@@ -129,16 +133,26 @@ async fn opened_after(client: &Client, moment: Timestamp) -> Result<Vec<Proposal
     Ok(open)
 }
 
-/// Returns the decisions that were closed after `moment` in ledger time, newest first.
-async fn closed_since(client: &Client, moment: Timestamp) -> Result<Vec<Decision>, Failure> {
+/// Returns the decisions that were closed after `moment` in ledger time, newest first. Those from the log index of the
+/// `correction` on have the right time.
+async fn closed_since(
+    client: &Client,
+    moment: Timestamp,
+    correction: Option<u64>,
+) -> Result<Vec<Decision>, Failure> {
     let (mut found, mut cursor) = (Vec::new(), None);
     loop {
         let page = client.decisions(PAGE, cursor.as_deref()).await?.value;
-        let with_all = found.len() + page.decisions.len();
-        let later = page.decisions.into_iter();
-        found.extend(later.take_while(|decision| decision.closed_at.timestamp() > moment));
+        let is_earlier =
+            |decision: &Decision| correction.is_none_or(|index| decision.index < index);
+        for decision in page.decisions.into_iter().filter(is_earlier) {
+            if decision.closed_at.timestamp() <= moment {
+                return Ok(found);
+            }
+            found.push(decision);
+        }
         cursor = page.next_cursor;
-        if cursor.is_none() || found.len() < with_all {
+        if cursor.is_none() {
             return Ok(found);
         }
     }

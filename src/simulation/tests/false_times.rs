@@ -4,7 +4,7 @@ use aegis_crypto::claims::BallotAnswer;
 use aegis_crypto::secret::{BallotContext, ChoiceRule, EncryptedBallot};
 use aegis_crypto::{Digest, SecretKey, Typ, jws};
 use aegis_ledger::{Outcome, PartialDecryptionsRecord, ProposalNo, Record as _, Terms};
-use aegis_simulation::cluster::{AGENTS, BallotTerms, Cluster, proposal};
+use aegis_simulation::cluster::{AGENTS, BallotTerms, Cluster, OPERATOR, proposal};
 use aegis_simulation::pretender::{LogRecord, Pretender};
 use serde_json::{Value, json};
 
@@ -88,6 +88,40 @@ fn below_level_7_a_vote_that_was_ended_early_is_certified_at_its_time() {
     cluster.skip(minutes(62));
     assert_eq!(cluster.certified(2, "prop_1").round, 1);
     cluster.certificate(2, "prop_2");
+}
+
+#[test]
+fn the_correction_of_a_false_time_names_its_votes_and_lets_deadlines_pass() {
+    for operator_ahead_ms in [-2_000, 2_000] {
+        let mut cluster = begun(Cluster::with_committee());
+        end_early(&mut cluster, HOUR_MS);
+        cluster.start(WITNESS);
+        cluster.post(2, "/proposals", &proposal("Roof", 60)).is(201);
+        let decided = cluster.decide(2, "Door");
+        cluster.skip(minutes(2));
+        cluster.raises(2, "ledger_time_ahead");
+
+        cluster.set_clock(OPERATOR, operator_ahead_ms);
+        let mut correct = || {
+            let report = cluster.cli_json("cluster correct-time --yes");
+            ["started_again", "closed_early"].map(|list| {
+                let votes = report[list].as_array().unwrap().iter();
+                Value::from_iter(votes.map(|vote| vote["proposal_id"].clone()))
+            })
+        };
+        assert_eq!(correct(), [json!(["prop_1"]), json!([decided])]);
+        assert_eq!(correct(), [json!([]), json!([])]);
+
+        cluster.shown(2, "/proposals/prop_1", |it| it["status"] == "voting");
+        let terms = cluster.ballot(2, "prop_1");
+        for voter in 1..=3 {
+            cluster.vote(2, &terms, voter, "for").is(201);
+        }
+        cluster.skip(minutes(2));
+        cluster.shown(2, "/proposals/prop_1", |it| it["status"] != "voting");
+        let statement = cluster.certified(2, "prop_1");
+        assert_eq!((statement.outcome, statement.round), (Outcome::Approved, 2));
+    }
 }
 
 /// The ledger is idle for an hour. Then the leader opens a vote with the time at which that hour began.
