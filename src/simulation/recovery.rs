@@ -41,6 +41,19 @@ pub(crate) fn trust_right_clocks(cluster: &mut Cluster) {
     }
 }
 
+/// A liar can have a false timestamp committed while other voters are away (ADR 53). No deadline passes then, until an
+/// administrator follows the remedy of the alarm.
+pub(crate) fn correct_false_time(cluster: &mut Cluster) {
+    let has_liar = !cluster.invariants.liars().is_empty();
+    let node = cluster.running()[0];
+    if has_liar && cluster.alarm(node, "ledger_time_ahead").is_some() {
+        let report = cluster.cli_json("cluster correct-time --yes");
+        let votes = report["started_again"].as_array().unwrap().iter();
+        let proposals = votes.map(|it| it["proposal_id"].as_str().unwrap().to_owned());
+        cluster.invariants.clients.started_again.extend(proposals);
+    }
+}
+
 /// Returns false if a liar has stopped the cluster for good, and the doctor says so.
 pub(crate) fn recovers(cluster: &mut Cluster) -> bool {
     let failing = first_without_write(cluster, &cluster.running(), WRITES_WITHIN);

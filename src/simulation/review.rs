@@ -13,7 +13,9 @@ use crate::deletions::{Deletions, exported_ballots, exported_bundle};
 use crate::fact::Ballot;
 use crate::invariants::Invariant;
 use crate::order::{CLUB_ELECTORS, CLUB_TITLE};
-use crate::recovery::{catches_up, finishes_its_work, recovers, trust_right_clocks};
+use crate::recovery::{
+    catches_up, correct_false_time, finishes_its_work, recovers, trust_right_clocks,
+};
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
 
@@ -44,6 +46,7 @@ impl Review<'_> {
         }
         trust_right_clocks(cluster);
         if recovers(cluster) {
+            correct_false_time(cluster);
             if let Some(clients) = self.clients.take() {
                 let exit = cluster.wait_for_exit(clients);
                 assert_eq!(exit.code, Some(0), "{exit:?}");
@@ -194,6 +197,9 @@ fn check_count(
             Outcome::Rejected => count("for") <= count("against"),
             Outcome::NoQuorum if is_secret => counted.len() < SECRET_BALLOTS_MIN,
             Outcome::NoQuorum => 2 * counted.len() <= AGENTS as usize,
+            Outcome::Cancelled if cluster.invariants.clients.started_again.contains(&proposal) => {
+                is_repeated
+            }
             // A restore and a founding repeat the secret votes that have no result.
             Outcome::Cancelled => {
                 (statement.incarnation != 0 || is_at_founding(cluster, statement))

@@ -14,6 +14,8 @@ pub struct ClientHistory {
     pub acknowledged: Vec<Ballot>,
     /// For votes in the club: whether they must be approved.
     pub foreseen: BTreeMap<String, bool>,
+    /// The proposals whose rounds `aegis cluster correct-time` has said to repeat.
+    pub started_again: Vec<String>,
 }
 
 impl ClientHistory {
