@@ -168,9 +168,10 @@ async fn a_seat_key_stays_on_its_machine_during_a_restore() {
     );
     machines.ok(&format!("rm {second}/seat-key.pem"));
     let learner = machines.start_waiting(&second, "").await;
-    machines.ok(&format!(
-        "aegis init --dir c --add-node --host {second} {THROUGH}"
+    let added = machines.ok(&format!(
+        "aegis -o json init --dir c --add-node --host {second} {THROUGH}"
     ));
+    assert_eq!(serde_json::from_str::<Value>(&added).unwrap()["id"], 2);
     machines.until(&is_ready(&second)).await;
     // A rollback brings the option back, but this node has never been in that incarnation.
     learner.interrupt().await;

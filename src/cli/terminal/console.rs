@@ -78,6 +78,13 @@ impl Console {
         self.line(text)
     }
 
+    /// Writes a command's only JSON document. The results of its further steps go to standard error.
+    pub(crate) fn last_json(&mut self, value: &impl Serialize) -> Result<(), Failure> {
+        self.json(value)?;
+        (self.out, self.out_is_terminal) = (Box::new(io::stderr()), self.err_is_terminal);
+        Ok(())
+    }
+
     /// Clears the terminal and writes a text.
     pub(crate) fn redraw(&mut self, text: impl fmt::Display) -> Result<(), Failure> {
         self.line(format_args!("{REDRAW}{text}"))

@@ -95,9 +95,16 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         ))?;
     }
     let seat_key = public.first().map(|(_, key)| *key);
+    let joined = running.as_ref().ok().filter(|_| args.own.through.is_some());
+    if !context.wants_json() && joined.is_none() {
+        context.console.line(format_args!(
+            "Created the files of node {id} in {}.",
+            folder.node(id).display()
+        ))?;
+    }
+    settings.show(context)?;
     if context.wants_json() {
-        settings.show(context)?;
-        return context.console.json(&json!({
+        context.console.last_json(&json!({
             "cluster_id": cluster_id,
             "id": id,
             "config": folder.node_config(id),
@@ -106,10 +113,9 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
             "seat_key": seat_key,
             "incarnation": incarnation,
             "settings": settings,
-        }));
+        }))?;
     }
-    if let (Some(_), Ok(running)) = (&args.own.through, &running) {
-        settings.show(context)?;
+    if let Some(running) = joined {
         let (endpoints, token_file) = running.access.clone();
         context
             .global
@@ -118,12 +124,9 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         (context.global.endpoint, context.global.token_file) = (endpoints, Some(token_file));
         return join(context, &node, args.replaces, seat_key);
     }
-    let dir = folder.node(id);
-    context.console.line(format_args!(
-        "Created the files of node {id} in {}.",
-        dir.display()
-    ))?;
-    settings.show(context)?;
+    if context.wants_json() {
+        return Ok(());
+    }
     context
         .console
         .line(next_steps(&folder, &node, args.replaces, seat_key))?;
