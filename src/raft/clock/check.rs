@@ -137,6 +137,16 @@ impl ClockOffsets {
         clock.filter(|clock| clock.at.elapsed() < OFFSET_LIFETIME)
     }
 
+    /// Returns the clock of a peer that answers.
+    fn current_clock_of(&self, peer: RawId) -> Option<PeerClock> {
+        self.clock_of(peer)
+            .filter(|it| it.at.elapsed() < SILENT_AFTER)
+    }
+
+    pub(crate) fn answers(&self, peer: RawId) -> bool {
+        self.current_clock_of(peer).is_some()
+    }
+
     /// The offset of `peer`; `None` if the peer has not reported its clock recently.
     pub(crate) fn offset_of(&self, peer: RawId) -> Option<i64> {
         Some(self.clock_of(peer)?.offset_ms)
@@ -160,9 +170,7 @@ impl ClockOffsets {
     ) -> bool {
         let stamp_ms = self.clock.now_ms();
         is_blocked(followers.map(|voter| {
-            let clock = self
-                .clock_of(voter)
-                .filter(|it| it.at.elapsed() < SILENT_AFTER);
+            let clock = self.current_clock_of(voter);
             let accepts = clock.map(|clock| clock.accepts(stamp_ms, tolerance));
             accepts.or((voter == own).then_some(true))
         }))

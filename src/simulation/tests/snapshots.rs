@@ -401,4 +401,12 @@ fn a_seat_that_waits_for_a_snapshot_does_not_blame_the_leader() {
     cluster.run_for(seconds(20));
     assert!(cluster.alarm(3, "snapshot_too_large").is_some());
     assert!(!cluster.has_logged(3, "complains about its leader"));
+
+    // Now the leader can commit nothing without this node, and no quorum of seats shows that the node is behind.
+    cluster.kill(3);
+    cluster.kill(2);
+    cluster.start(3);
+    cluster.run_for(seconds(30));
+    assert!(cluster.alarm(3, "snapshot_too_large").is_some());
+    assert!(!cluster.has_logged(3, "complains about its leader"));
 }
