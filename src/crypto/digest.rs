@@ -30,7 +30,7 @@ impl Digest {
 
     /// Returns the SHA-256 of `bytes`.
     pub fn of(bytes: impl AsRef<[u8]>) -> Self {
-        Sha256::new().chain(bytes.as_ref()).finish()
+        Self(Sha256::new().chain(bytes.as_ref()).finish())
     }
 
     /// Wraps the bytes of an existing digest.
@@ -175,7 +175,7 @@ impl Hasher {
 
     /// Returns the digest of the record.
     pub fn finish(self) -> Digest {
-        self.0.finish()
+        Digest(self.0.finish())
     }
 
     fn raw(self, bytes: &[u8]) -> Self {

@@ -24,16 +24,16 @@ const LEAF_PREFIX: [u8; 1] = [0x00];
 const NODE_PREFIX: [u8; 1] = [0x01];
 
 pub fn leaf_hash(leaf: &[u8]) -> Digest {
-    Sha256::new().chain(&LEAF_PREFIX).chain(leaf).finish()
+    Digest::from_bytes(Sha256::new().chain(&LEAF_PREFIX).chain(leaf).finish())
 }
 
 /// Returns the hash of a node with these children.
 pub fn node_hash(left: &Digest, right: &Digest) -> Digest {
-    Sha256::new()
+    let hasher = Sha256::new()
         .chain(&NODE_PREFIX)
         .chain(left.as_bytes())
-        .chain(right.as_bytes())
-        .finish()
+        .chain(right.as_bytes());
+    Digest::from_bytes(hasher.finish())
 }
 
 /// Returns the root of a tree with these leaves. The function needs memory for one digest for each bit of the number of

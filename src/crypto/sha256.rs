@@ -6,8 +6,6 @@
 use aws_lc_rs::digest::{Context, SHA256};
 use sha2::Digest as _;
 
-use crate::digest::Digest;
-
 #[derive(Clone)]
 pub(crate) enum Sha256 {
     Sha2(sha2::Sha256),
@@ -30,14 +28,14 @@ impl Sha256 {
         self
     }
 
-    pub(crate) fn finish(self) -> Digest {
-        Digest::from_bytes(match self {
+    pub(crate) fn finish(self) -> [u8; 32] {
+        match self {
             Self::Sha2(hasher) => hasher.finalize().into(),
             Self::AwsLc(context) => {
                 let bytes = context.finish().as_ref().try_into();
                 bytes.expect("a SHA-256 digest has 32 bytes")
             }
-        })
+        }
     }
 }
 
@@ -58,7 +56,7 @@ mod tests {
     proptest! {
         #[test]
         fn both_libraries_give_the_same_digest(parts in vec(vec(any::<u8>(), 0..200), 0..5)) {
-            let expected = Digest::from_bytes(sha2::Sha256::digest(parts.concat()).into());
+            let expected: [u8; 32] = sha2::Sha256::digest(parts.concat()).into();
             for empty in [Sha256::Sha2(sha2::Sha256::new()), Sha256::AwsLc(Context::new(&SHA256))] {
                 let hasher = parts.iter().fold(empty, |hasher, part| hasher.chain(part));
                 prop_assert_eq!(hasher.clone().finish(), expected);
