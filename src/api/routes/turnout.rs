@@ -182,17 +182,22 @@ impl<'a> CurrentRound<'a> {
         limit: usize,
     ) -> Result<NonVoterList, ArchiveError> {
         let mut non_voters = Vec::new();
+        let mut index = query::elector_index_after(self.archive, &self.proposal, after.as_ref())?;
+        let size = self
+            .proposal
+            .frozen
+            .as_ref()
+            .map_or(0, |it| it.electorate_size);
         'scan: for _ in 0..ROWS_SCANNED_MAX / ROWS_PER_READ {
-            let electors =
-                query::electors_after(self.archive, &self.proposal, after.as_ref(), ROWS_PER_READ)?;
-            for (elector, _) in electors.items {
+            for elector in query::electors(self.archive, self.proposal.no, index, ROWS_PER_READ)? {
                 if non_voters.len() == limit {
                     break 'scan;
                 }
+                index += 1;
                 after = Some(elector.id.clone());
                 non_voters.extend(self.non_voter(elector, delegate)?);
             }
-            if electors.next.is_none() {
+            if u64::from(index) >= size {
                 after = None;
                 break;
             }

@@ -65,3 +65,20 @@ async fn a_non_voter_is_counted_through_the_nearest_delegate_that_voted() {
     );
     assert_eq!(only("a2").await, json!([]));
 }
+
+#[tokio::test]
+async fn each_non_voter_of_a_large_electorate_is_listed_once() {
+    let world = ApiWorld::with_agents(500).await;
+    let proposal = world.propose().await;
+    let path = format!("/proposals/{proposal}/non-voters?limit=300");
+    let first = world.read(&path).await;
+    let cursor = first["next_cursor"].as_str().unwrap();
+    let second = world.read(&format!("{path}&cursor={cursor}")).await;
+    assert!(second["next_cursor"].is_null());
+
+    let pages = [&first, &second].map(|page| page["non_voters"].as_array().unwrap());
+    let listed = pages.into_iter().flatten().map(|it| it["agent_id"].clone());
+    let mut expected = Vec::from_iter((1..=500).map(|n| format!("a{n}")));
+    expected.sort();
+    assert_eq!(Value::from_iter(listed), json!(expected));
+}

@@ -112,7 +112,10 @@ pub use counted::{BallotTree, CountedBallot, counted_ballot};
 pub use deciders::{deciders, deciders_are_missing, new_keys_of_deciders};
 pub use deletions::{ballot_retention, decisions_without_ballots, deleted_ballots, space_deletion};
 pub use departures::{counted_departures, departure, departures, ignored_delegations};
-pub use elector::{ElectorWithDelegate, elector, electorate, electors, electors_after, open_votes};
+pub use elector::{
+    ElectorWithDelegate, elector, elector_index_after, electorate, electors, electors_after,
+    open_votes,
+};
 pub use events::{EventsPage, event_number, events, events_for};
 pub use first_ballot::is_first_ballot;
 pub use governance::{

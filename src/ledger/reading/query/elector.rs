@@ -37,6 +37,17 @@ pub fn electors(
     Transaction::reading(archive).electors(no, first, limit)
 }
 
+/// Returns the index of the first elector whose id comes after `after`.
+pub fn elector_index_after(
+    archive: &dyn Archive,
+    proposal: &ProposalRecord,
+    after: Option<&AgentId>,
+) -> Result<u32, ArchiveError> {
+    let Some(after) = after else { return Ok(0) };
+    let found = Transaction::reading(archive).elector_index(proposal, after)?;
+    Ok(found.map_or_else(|next| next, |own| own.saturating_add(1)))
+}
+
 /// Lists the electors of a proposal, sorted by id. The list begins after `after`. Empty before voting opens.
 pub fn electors_after(
     archive: &dyn Archive,
@@ -45,13 +56,7 @@ pub fn electors_after(
     limit: usize,
 ) -> Result<Page<ElectorWithDelegate, AgentId>, ArchiveError> {
     let view = Transaction::reading(archive);
-    let first = match after {
-        None => 0,
-        Some(after) => match view.elector_index(proposal, after)? {
-            Ok(index) => index.saturating_add(1),
-            Err(index) => index,
-        },
-    };
+    let first = elector_index_after(archive, proposal, after)?;
     let mut found = view.electors(proposal.no, first, limit.saturating_add(1))?;
     let has_more = found.len() > limit;
     found.truncate(limit);
