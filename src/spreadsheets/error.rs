@@ -23,6 +23,8 @@ pub enum SheetFault {
         bytes_max >> 20
     )]
     UnpacksTooLarge { bytes_max: usize },
+    #[error("the row is longer than {} MB; remove columns", bytes_max >> 20)]
+    RowTooLong { bytes_max: usize },
     #[error("the workbook is damaged ({reason}); open it and save it again")]
     DamagedWorkbook { reason: String },
     #[error("{label:?} is not a known encoding; use one like utf-8, windows-1252 or shift_jis")]

@@ -12,6 +12,7 @@ use crate::{decode, workbook};
 pub struct DecodedFile {
     text: String,
     origin: FileOrigin,
+    row_bytes_max: usize,
 }
 
 /// The kind of file from which a text was read.
@@ -27,7 +28,7 @@ pub enum FileOrigin {
 
 impl DecodedFile {
     /// Reads a text or an Excel workbook. `encoding` is the label that the user gave, if any. `bytes_max` limits both the
-    /// file and the text in a workbook's cells.
+    /// file and the text in a workbook's cells. A row can have a quarter of that, since each of its cells takes memory.
     pub fn read(
         bytes: Vec<u8>,
         encoding: Option<&str>,
@@ -39,10 +40,15 @@ impl DecodedFile {
         if let Some(foreign) = ForeignFile::by_signature(&bytes) {
             return Err(SheetFault::Foreign(foreign).into());
         }
+        let row_bytes_max = bytes_max / 4;
         if bytes.starts_with(b"PK\x03\x04") {
             let (sheet, text) = workbook::read(&bytes, bytes_max)?;
             let origin = FileOrigin::Workbook(sheet);
-            return Ok(Self { text, origin });
+            return Ok(Self {
+                text,
+                origin,
+                row_bytes_max,
+            });
         }
         let (encoding, is_guessed) = decode::encoding_of(&bytes, encoding)?;
         Ok(Self {
@@ -51,6 +57,7 @@ impl DecodedFile {
                 encoding: encoding.name(),
                 is_guessed,
             },
+            row_bytes_max,
         })
     }
 
@@ -68,8 +75,10 @@ impl DecodedFile {
     #[must_use]
     pub fn sheet(&self) -> Sheet<'_> {
         match &self.origin {
-            FileOrigin::Text { .. } => Sheet::detect(&self.text),
-            FileOrigin::Workbook(sheet) => Sheet::of_workbook(&self.text, sheet.columns),
+            FileOrigin::Text { .. } => Sheet::detect(&self.text, self.row_bytes_max),
+            FileOrigin::Workbook(sheet) => {
+                Sheet::of_workbook(&self.text, sheet.columns, self.row_bytes_max)
+            }
         }
     }
 }

@@ -1,5 +1,7 @@
 //! Splits a text into rows and cells, with the separator that its author used.
 
+use std::io::{Read, Take};
+
 use csv::{Reader, ReaderBuilder, StringRecord};
 
 use crate::error::{SheetError, SheetFault};
@@ -21,6 +23,7 @@ pub struct Sheet<'t> {
     is_declared: bool,
     /// The number of lines in the file before `text`.
     lines_before: u64,
+    row_bytes_max: usize,
 }
 
 /// A row of a table.
@@ -33,34 +36,37 @@ pub struct SheetRow {
 /// Reads the rows of a sheet, one at a time.
 pub struct SheetRows<'t> {
     sheet: Sheet<'t>,
-    reader: Reader<&'t [u8]>,
+    reader: Reader<Take<&'t [u8]>>,
     row: SheetRow,
 }
 
 impl<'t> Sheet<'t> {
-    pub(crate) fn detect(text: &'t str) -> Self {
+    pub(crate) fn detect(text: &'t str, row_bytes_max: usize) -> Self {
         match declared_separator(text) {
             Some((separator, text)) => Self {
                 text,
                 separator: Some(separator),
                 is_declared: true,
                 lines_before: 1,
+                row_bytes_max,
             },
             None => Self {
                 text,
                 separator: likely_separator(text),
                 is_declared: false,
                 lines_before: 0,
+                row_bytes_max,
             },
         }
     }
 
-    pub(crate) fn of_workbook(csv: &'t str, columns: usize) -> Self {
+    pub(crate) fn of_workbook(csv: &'t str, columns: usize, row_bytes_max: usize) -> Self {
         Self {
             text: csv,
             separator: (columns > 1).then_some(b','),
             is_declared: true,
             lines_before: 0,
+            row_bytes_max,
         }
     }
 
@@ -83,7 +89,7 @@ impl<'t> Sheet<'t> {
     pub fn rows(self) -> SheetRows<'t> {
         SheetRows {
             sheet: self,
-            reader: reader(self.text.as_bytes(), self.separator),
+            reader: reader(self.text.as_bytes().take(0), self.separator),
             row: SheetRow::default(),
         }
     }
@@ -92,18 +98,37 @@ impl<'t> Sheet<'t> {
 impl SheetRows<'_> {
     /// Returns the next row. Empty lines are skipped, but rows of empty cells are not.
     pub fn next_row(&mut self) -> Result<Option<&SheetRow>, SheetError> {
-        let (start, line) = (self.offset(), self.reader.position().line());
+        let Sheet {
+            text,
+            separator,
+            lines_before,
+            row_bytes_max: bytes_max,
+            ..
+        } = self.sheet;
+        let rest = text.as_bytes()[self.offset()..].iter();
+        let empty_lines = rest.take_while(|byte| **byte == b'\n').count();
+        let start = self.offset() + empty_lines;
+        let line = lines_before + self.reader.position().line() + empty_lines as u64;
+        self.reader
+            .get_mut()
+            .set_limit((empty_lines + bytes_max + 1) as u64);
         let has_row = self.reader.read_record(&mut self.row.cells);
-        if !has_row.expect("the text is UTF-8 in memory, and its separator is ASCII") {
-            return Ok(None);
+        let read = &text.as_bytes()[start..self.offset()];
+        let is_too_long = read.len() > bytes_max;
+        // The limit can cut a character, and then the row has no cells.
+        let has_line_break = match is_too_long {
+            true => read[..bytes_max].contains(&b'\n'),
+            false => self.row.cells.as_slice().contains('\n'),
+        };
+        if has_line_break && !is_well_quoted(read, separator) {
+            return Err(SheetFault::Quotation.at(line));
         }
-        let read = &self.sheet.text.as_bytes()[start..self.offset()];
-        let empty_lines = read.iter().take_while(|byte| **byte == b'\n');
-        self.row.line = empty_lines.fold(self.sheet.lines_before + line, |line, _| line + 1);
-        if self.row.cells.as_slice().contains('\n') && !is_well_quoted(read, self.sheet.separator) {
-            return Err(SheetFault::Quotation.at(self.row.line));
+        if is_too_long {
+            return Err(SheetFault::RowTooLong { bytes_max }.at(line));
         }
-        Ok(Some(&self.row))
+        self.row.line = line;
+        let has_row = has_row.expect("the text is UTF-8 in memory, and its separator is ASCII");
+        Ok(has_row.then_some(&self.row))
     }
 
     fn offset(&self) -> usize {
@@ -165,7 +190,7 @@ impl SheetRow {
     }
 }
 
-fn reader(text: &[u8], separator: Option<u8>) -> Reader<&[u8]> {
+fn reader<R: Read>(text: R, separator: Option<u8>) -> Reader<R> {
     let mut builder = ReaderBuilder::new();
     builder.has_headers(false).flexible(true);
     // A decoded text has no null character, so this separator never divides a line.

@@ -157,6 +157,31 @@ fn the_error_for_another_kind_of_file_names_it() {
 }
 
 #[test]
+fn a_row_is_refused_at_its_limit() {
+    let bytes_max = BYTES_MAX / 4;
+    let (longest, gap) = ("x".repeat(bytes_max - 1), "\n".repeat(bytes_max + 9_000));
+    assert_eq!(
+        read(format!("{longest}\n{gap}{longest}\nAnn"))
+            .unwrap()
+            .len(),
+        3
+    );
+
+    let (commas, letters) = (",".repeat(3 * bytes_max), "ä".repeat(bytes_max));
+    for row in [
+        format!("x{longest}"),
+        commas,
+        format!("x{letters}"),
+        letters,
+    ] {
+        let error = read(format!("a,b\n\n{row}\nc,d\n")).unwrap_err();
+        assert_eq!(error, SheetFault::RowTooLong { bytes_max }.at(3));
+    }
+    let unclosed = format!("a\n\"{}", "ä\n".repeat(bytes_max));
+    assert_eq!(read(unclosed).unwrap_err(), SheetFault::Quotation.at(2));
+}
+
+#[test]
 fn a_workbook_keeps_the_numbers_of_its_rows() {
     let rows = r#"<row r="2"><c r="A2" t="s"><v>0</v></c><c r="C2"><v>3</v></c><c r="D2" s="1"><v>45292</v></c></row>
         <row r="5" hidden="1"><c r="B5" t="inlineStr"><is><t>two&#10;lines</t></is></c><c r="C5" t="e"><v>#N/A</v></c></row>

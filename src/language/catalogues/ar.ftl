@@ -2577,6 +2577,7 @@ registrar-sheet-no-heading = ليس في الورقة «{ $sheet }» عنوان 
 registrar-line-two-columns = السطر { $line }: لعمودين عنوان مثل «{ $heading }»؛ غيّر اسم أحدهما أو أزله
 registrar-kind-file-cannot = لا يمكن قراءة هذا النوع من الملفات؛ احفظ القائمة بصيغة CSV أو xlsx
 registrar-file-larger-than = الملف أكبر من { $size } ميغابايت؛ قسّمه
+registrar-row-longer-than = الصف أطول من { $size } ميغابايت؛ احذف بعض الأعمدة
 registrar-workbook-too-large = المصنف أكبر من المسموح بعد فك ضغطه؛ احفظ الورقة بصيغة CSV بحجم لا يزيد على { $size } ميغابايت
 registrar-workbook-damaged-open = المصنف تالف؛ افتحه واحفظه من جديد
 registrar-text-not-valid = النص غير صالح بترميز { $encoding }؛ احفظه بترميز UTF-8

@@ -2264,6 +2264,7 @@ registrar-sheet-no-heading = das Blatt „{ $sheet }“ hat keine Überschrift w
 registrar-line-two-columns = Zeile { $line }: zwei Spalten haben eine Überschrift wie „{ $heading }“; benennen Sie eine um, oder entfernen Sie eine
 registrar-kind-file-cannot = diese Art von Datei kann nicht gelesen werden; speichern Sie die Liste als CSV oder .xlsx
 registrar-file-larger-than = die Datei ist größer als { $size } MB; teilen Sie sie auf
+registrar-row-longer-than = die Zeile ist länger als { $size } MB; entfernen Sie Spalten
 registrar-workbook-too-large = die Arbeitsmappe ist entpackt zu groß; speichern Sie das Blatt als CSV mit höchstens { $size } MB
 registrar-workbook-damaged-open = die Arbeitsmappe ist beschädigt; öffnen Sie sie, und speichern Sie sie erneut
 registrar-text-not-valid = der Text ist kein gültiges { $encoding }; speichern Sie ihn als UTF-8

@@ -2264,6 +2264,7 @@ registrar-sheet-no-heading = the sheet "{ $sheet }" has no heading like "Name"; 
 registrar-line-two-columns = line { $line }: two columns have a heading like "{ $heading }"; rename or remove one of them
 registrar-kind-file-cannot = this kind of file cannot be read; save the list as CSV or .xlsx
 registrar-file-larger-than = the file is larger than { $size } MB; split it
+registrar-row-longer-than = the row is longer than { $size } MB; remove columns
 registrar-workbook-too-large = the workbook is too large when it is unpacked; save the sheet as CSV of at most { $size } MB
 registrar-workbook-damaged-open = the workbook is damaged; open it and save it again
 registrar-text-not-valid = the text is not valid { $encoding }; save it as UTF-8

@@ -2276,6 +2276,7 @@ registrar-sheet-no-heading = la hoja «{ $sheet }» no tiene un encabezado como 
 registrar-line-two-columns = línea { $line }: hay dos columnas con un encabezado como «{ $heading }»; renombre o quite una de ellas
 registrar-kind-file-cannot = este tipo de archivo no se puede leer; guarde la lista como CSV o .xlsx
 registrar-file-larger-than = el archivo ocupa más de { $size } MB; divídalo
+registrar-row-longer-than = la fila ocupa más de { $size } MB; quite columnas
 registrar-workbook-too-large = el libro es demasiado grande al descomprimirlo; guarde la hoja como CSV de { $size } MB como máximo
 registrar-workbook-damaged-open = el libro está dañado; ábralo y vuelva a guardarlo
 registrar-text-not-valid = el texto no es { $encoding } válido; guárdelo como UTF-8

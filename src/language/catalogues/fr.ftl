@@ -2285,6 +2285,7 @@ registrar-sheet-no-heading = la feuille « { $sheet } » n’a pas d’en-têt
 registrar-line-two-columns = ligne { $line } : deux colonnes ont un en-tête comme « { $heading } » ; renommez ou retirez l’une des deux
 registrar-kind-file-cannot = ce type de fichier ne peut pas être lu ; enregistrez la liste en CSV ou en .xlsx
 registrar-file-larger-than = le fichier dépasse { $size } Mo ; divisez-le
+registrar-row-longer-than = la ligne dépasse { $size } Mo ; supprimez des colonnes
 registrar-workbook-too-large = le classeur est trop volumineux une fois décompressé ; enregistrez la feuille dans un CSV de { $size } Mo au maximum
 registrar-workbook-damaged-open = le classeur est endommagé ; ouvrez-le et enregistrez-le de nouveau
 registrar-text-not-valid = le texte n’est pas valide en { $encoding } ; enregistrez-le en UTF-8

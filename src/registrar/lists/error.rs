@@ -70,6 +70,9 @@ fn unreadable_file(error: &SheetError) -> Text {
         SheetFault::UnpacksTooLarge { bytes_max } => {
             t!("registrar-workbook-too-large", size = bytes_max >> 20)
         }
+        SheetFault::RowTooLong { bytes_max } => {
+            t!("registrar-row-longer-than", size = bytes_max >> 20)
+        }
         SheetFault::DamagedWorkbook { .. } => t!("registrar-workbook-damaged-open"),
         SheetFault::Undecodable { encoding } => t!("registrar-text-not-valid", encoding),
         SheetFault::Quotation => t!("registrar-quotation-mark-missing"),
