@@ -29,7 +29,8 @@ const ASK_INTERVAL: Duration = Duration::from_millis(200);
 /// A node concludes that too few seats can be reached only after it has missed them for this long.
 const UNREACHABLE_AFTER: Duration = Duration::from_secs(5);
 /// A seat that is behind and applies nothing for this long needs a snapshot itself. If both nodes waited for each other,
-/// neither would catch up.
+/// neither would catch up. While a node does not answer, [`UNREACHABLE_AFTER`] applies instead: the majority may then need
+/// this node, and until a new leader has its majority, no seat learns of earlier commits.
 const STALLED_AFTER: Duration = Duration::from_secs(15);
 
 /// Connects Raft's snapshots to the comparisons.
@@ -129,15 +130,20 @@ impl Comparisons {
         let index = snapshot.info.header.applied.index;
         let subject = self.claims(index, snapshot.tables, true);
         let mut progress = Progress::default();
-        let mut missing_since = None;
+        let (began, mut answered_at) = (Instant::now(), BTreeMap::new());
         loop {
-            let survey = self
-                .survey(&self.peers.nodes(), Some(index), Urgency::Awaited)
-                .await?;
+            let nodes = self.peers.nodes();
+            let survey = self.survey(&nodes, Some(index), Urgency::Awaited).await?;
+            answered_at.extend(survey.reports.keys().map(|node| (*node, Instant::now())));
+            let patience = match survey.is_complete {
+                true => STALLED_AFTER,
+                false => UNREACHABLE_AFTER,
+            };
             let needs_confirmation = survey.facts.compares && survey.facts.tolerates_liar();
             let verdict = match survey.committee().filter(|_| needs_confirmation) {
                 Some(committee) => {
-                    let is_advancing = |node, applied| progress.is_advancing(node, applied);
+                    let is_advancing =
+                        |node, applied| progress.stalled_for(node, applied) < patience;
                     let sender = Some(snapshot.leader);
                     let confirmations =
                         survey.confirmations(&committee, subject, sender, is_advancing);
@@ -146,12 +152,14 @@ impl Comparisons {
                 None => SnapshotVerdict::Unconfirmed,
             };
             let is_final = match verdict {
-                SnapshotVerdict::Wait => {
-                    missing_since = None;
-                    false
-                }
-                SnapshotVerdict::Unconfirmed if !survey.is_complete && !survey.is_below_level() => {
-                    missing_since.get_or_insert_with(Instant::now).elapsed() >= UNREACHABLE_AFTER
+                SnapshotVerdict::Wait => false,
+                SnapshotVerdict::Unconfirmed if !survey.is_below_level() => {
+                    let mut silent = nodes
+                        .iter()
+                        .filter(|node| !survey.reports.contains_key(node));
+                    silent.all(|node| {
+                        answered_at.get(node).unwrap_or(&began).elapsed() >= UNREACHABLE_AFTER
+                    })
                 }
                 _ => true,
             };
@@ -176,13 +184,13 @@ impl Comparisons {
 struct Progress(BTreeMap<NodeId, (u64, Instant)>);
 
 impl Progress {
-    fn is_advancing(&mut self, node: NodeId, applied: u64) -> bool {
+    fn stalled_for(&mut self, node: NodeId, applied: u64) -> Duration {
         let now = (applied, Instant::now());
         let last = self.0.entry(node).or_insert(now);
         if applied > last.0 {
             *last = now;
         }
-        last.1.elapsed() < STALLED_AFTER
+        last.1.elapsed()
     }
 }
 
