@@ -25,8 +25,12 @@ pub struct LeaderReport {
     pub leader: Option<Leader>,
     /// True if the node still has many committed entries to apply, so its ledger is out of date.
     pub is_behind: bool,
-    /// The index of the first committed entry that the node has not applied yet.
-    pub applying: Option<u64>,
+    /// True if a voter does not answer, and the others are no majority without the leader.
+    pub is_irreplaceable: bool,
+    /// The index of the last entry that the node has applied.
+    pub applied: u64,
+    /// True if the node has not applied all committed entries yet.
+    pub is_applying: bool,
     /// The time at which the earliest vote that is still open should have closed, in Unix milliseconds. `None` if no
     /// vote is overdue.
     pub overdue: Option<u64>,
@@ -42,12 +46,9 @@ pub struct LeaderReport {
 pub(crate) struct LeaderMonitor {
     /// How long a leader may take for a task that it should do at once, such as closing a vote.
     patience: Duration,
-    /// The node that led at the last check.
-    leader: Option<u64>,
+    /// The report of the last check.
+    last: Option<LeaderReport>,
     checked_at: Instant,
-    /// The entry that this node was applying at the last check.
-    applying: Option<u64>,
-    rejected_timestamps: u64,
     /// The observations about each node that has led.
     nodes: BTreeMap<u64, LeaderConduct>,
 }
@@ -72,16 +73,14 @@ impl LeaderMonitor {
     pub(crate) const fn new(patience: Duration, now: Instant) -> Self {
         Self {
             patience,
-            leader: None,
+            last: None,
             checked_at: now,
-            applying: None,
-            rejected_timestamps: 0,
             nodes: BTreeMap::new(),
         }
     }
 
     fn present(&mut self) -> Option<&mut LeaderConduct> {
-        self.nodes.get_mut(&self.leader?)
+        self.nodes.get_mut(&self.last?.leader?.node)
     }
 
     /// Records that missing ballots were submitted to a working leader, which means that it accepted them or that a
@@ -106,24 +105,29 @@ impl LeaderMonitor {
     ) -> Option<(Leader, LeaderFault)> {
         let patience = self.patience;
         let period = std::mem::replace(&mut self.checked_at, now)..now;
+        let unmoved = self.last.filter(|last| last.applied == report.applied);
+        let were_rejected = report.stamps_refused > self.last.map_or(0, |last| last.stamps_refused);
         // While this node counts a large vote, its ledger shows the vote as open and lacks all later ballots.
-        let before = std::mem::replace(&mut self.applying, report.applying);
-        let is_busy = report.is_behind || (before.is_some() && before == report.applying);
+        let is_busy = report.is_behind
+            || (report.is_applying && unmoved.is_some_and(|last| last.is_applying));
+        // A single follower can then hold up an honest leader, for example while it waits for a snapshot.
+        let may_be_held_up = report.is_irreplaceable && unmoved.is_some() && !were_rejected;
         if let Some(conduct) = self.present() {
-            conduct.tenure.add(period, patience);
+            if !may_be_held_up {
+                conduct.tenure.add(period, patience);
+            }
             if is_busy {
                 conduct.since = now;
             }
         }
-        let rejected = std::mem::replace(&mut self.rejected_timestamps, report.stamps_refused);
-        self.leader = report.leader.map(|leader| leader.node);
+        self.last = Some(*report);
         let leader = report.leader?;
         if report.has_wrong_tables {
             return Some((leader, LeaderFault::WrongTables));
         }
         let conduct = self.nodes.entry(leader.node);
         let conduct = conduct.or_insert_with(|| LeaderConduct::new(now));
-        conduct.observe_timestamps(report.stamps_refused > rejected, patience, now);
+        conduct.observe_timestamps(were_rejected, patience, now);
         conduct.observe_ballots(missing_since.is_some(), patience, now);
         conduct.overdue = report.overdue.map(|due| {
             let before = conduct.overdue.filter(|(first, _)| *first == due);
@@ -189,7 +193,9 @@ mod tests {
         LeaderReport {
             leader: Some(FIRST),
             is_behind: false,
-            applying: None,
+            is_irreplaceable: false,
+            applied: 0,
+            is_applying: false,
             now: LedgerTime(0),
             overdue: None,
             stamps_refused: 0,
@@ -258,7 +264,8 @@ mod tests {
         let (mut monitor, began) = watching();
         let applying = |index| LeaderReport {
             overdue: Some(5),
-            applying: Some(index),
+            applied: index,
+            is_applying: true,
             ..report()
         };
         for seconds in 1..=60 {
@@ -272,6 +279,23 @@ mod tests {
         }
         let found = monitor.check(&applying(70), None, after(70, began));
         assert_eq!(found, Some((FIRST, LeaderFault::ClosesNothing)));
+    }
+
+    #[test]
+    fn an_irreplaceable_leader_answers_only_for_the_time_in_which_it_commits() {
+        let (mut monitor, began) = watching();
+        let found = (1..100_u64).find(|second| {
+            let report = LeaderReport {
+                overdue: Some(5),
+                is_irreplaceable: true,
+                applied: second.saturating_sub(60) / 2,
+                ..report()
+            };
+            monitor
+                .check(&report, None, after(*second, began))
+                .is_some()
+        });
+        assert_eq!(found, Some(80));
     }
 
     #[test]

@@ -104,6 +104,7 @@ impl Recorder for LeaderRecorder {
             .filter(|leader| *leader != status.id && !is_behind && raft.could_commit(*leader))
             // The leader of another history may be honest.
             .filter(|_| comparisons.fork(raft).is_none());
+        let is_irreplaceable = leader.is_some_and(|leader| raft.is_irreplaceable(leader));
         let due = due.borrow().map(|due| due.0);
         let now = LedgerTime(clock.now_ms());
         let voters = status.members.iter();
@@ -115,8 +116,9 @@ impl Recorder for LeaderRecorder {
             leader,
             has_wrong_tables: leader.is_some_and(|leader| comparisons.has_wrong_tables(leader)),
             is_behind,
-            applying: (applied < committed.max(comparisons.applied_by_quorum()))
-                .then_some(applied + 1),
+            is_irreplaceable,
+            applied,
+            is_applying: applied < committed.max(comparisons.applied_by_quorum()),
             now,
             overdue: due.filter(|due| *due < now.0),
             stamps_refused: admission.timestamps_refused(),

@@ -4,7 +4,7 @@ pub(crate) mod change;
 pub(crate) mod purge;
 pub(crate) mod transfer;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io;
 use std::sync::Arc;
 use std::time::Duration;
@@ -44,7 +44,7 @@ use crate::observer::Observer;
 use crate::protocol::contact::LeaderContacts;
 use crate::protocol::fork::{ForkWatch, HistoryHashes};
 use crate::protocol::network::NodeClients;
-use crate::protocol::screening::Screening;
+use crate::protocol::screening::{Screening, is_majority};
 use crate::protocol::snapshot_transfer::TransferReceiver;
 use crate::reads::{BarrierError, ReadBarriers};
 use crate::retention::{LogPurger, LogRetention};
@@ -357,23 +357,27 @@ impl RaftNode {
     }
 
     /// Returns false if this node knows a reason why even an honest leader could commit nothing: it has not been heard for
-    /// the time of an election, too few voters answer or have the right time, this node's disk has stalled, or a majority
-    /// needs this node while it waits for a snapshot.
+    /// the time of an election, too few voters answer or have the right time, or this node's disk has stalled.
     #[must_use]
     pub fn could_commit(&self, leader: NodeId) -> bool {
         let membership = Arc::clone(&self.core.metrics().borrow_watched().membership_config);
         let followers = membership.voter_ids().filter(|id| *id != leader.get());
         let (own, tolerance) = (self.id.get(), self.settings.clock_tolerance);
         let (contacts, leaderless) = (&self.handlers.screening.contacts, self.leaderless.borrow());
-        let has_majority_of_others = || {
-            let helps = |id: &u64| *id == leader.get() || (*id != own && self.offsets.answers(*id));
-            2 * membership.voter_ids().filter(helps).count() > membership.voter_ids().count()
-        };
         contacts.was_heard_within(leader, 2 * self.settings.election_timeout_max)
             && (leaderless.as_ref()).is_none_or(|it| it.answering.len() > it.silent.len())
             && !self.offsets.block_leader(followers, own, tolerance)
             && self.disk_stall().is_none()
-            && (!self.handlers.receiver.awaits_snapshot() || has_majority_of_others())
+    }
+
+    /// Returns true if a voter does not answer this node, and the others are no majority without the leader.
+    #[must_use]
+    pub fn is_irreplaceable(&self, leader: NodeId) -> bool {
+        let membership = Arc::clone(&self.core.metrics().borrow_watched().membership_config);
+        let followers = membership.voter_ids().filter(|id| *id != leader.get());
+        let (answering, silent): (BTreeSet<_>, _) =
+            followers.partition(|id| *id == self.id.get() || self.offsets.answers(*id));
+        !silent.is_empty() && !is_majority(&membership, &answering)
     }
 
     /// Returns for how long this node has lacked entries that its leader has reported as committed. A linearizable read

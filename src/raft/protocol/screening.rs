@@ -386,7 +386,7 @@ fn votes(membership: &StoredMembership, node: RawId) -> bool {
 }
 
 /// Returns true if these nodes are a majority of each set of voters. A node that knows no members finds no majority.
-fn is_majority(membership: &StoredMembership, nodes: &BTreeSet<RawId>) -> bool {
+pub(crate) fn is_majority(membership: &StoredMembership, nodes: &BTreeSet<RawId>) -> bool {
     let sets = membership.get_joint_config();
     !sets.is_empty()
         && sets

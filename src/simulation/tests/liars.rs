@@ -4,7 +4,7 @@ use aegis_committee::MESSAGES;
 use aegis_ledger::{
     Ballot, Command, LEEWAY_S, Outcome, Principal, Receipt, SignedBallot, Statement,
 };
-use aegis_simulation::cluster::{AGENTS, BallotTerms, Cluster};
+use aegis_simulation::cluster::{AGENTS, BallotTerms, Cluster, proposal};
 use aegis_simulation::lies::{decline, pre_prepare, submit};
 use aegis_simulation::order::Declined;
 use aegis_simulation::pretender::{Pretender, entry};
@@ -155,6 +155,20 @@ fn a_leader_that_drops_ballots_is_replaced() {
     }
     assert!(!cluster.doctor().to_string().contains("distrusted_node"));
     cluster.lead(LIAR);
+}
+
+#[test]
+fn a_voter_that_is_down_does_not_excuse_a_leader_that_commits_and_drops_ballots() {
+    let mut cluster = led_by_liar(2_000);
+    let terms = cluster.propose(2, "Dropped");
+    cluster.kill(3);
+    cluster.run_for(seconds(6));
+    drop_ballot(&mut cluster, &terms);
+    cluster.until("the liar is distrusted", |cluster| {
+        cluster.try_post(LIAR, "/proposals", None, &proposal("Other", 3_600));
+        cluster.run_for(seconds(1));
+        (cluster.metric(2, DISTRUSTED) == Some(1)).then_some(())
+    });
 }
 
 /// One seat's complaint is not enough, so the others have to learn that its message is missing.

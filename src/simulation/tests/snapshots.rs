@@ -203,6 +203,25 @@ fn a_voter_that_the_majority_needs_does_not_wait_for_the_snapshots_of_others() {
     assert!(took < seconds(8), "it took {took:?}");
 }
 
+/// The witness learns of the old leader's last commits only after the new leader has committed an entry.
+#[test]
+fn a_voter_that_the_majority_needs_does_not_wait_long_for_a_seat_that_is_behind() {
+    let mut cluster = begun(with_short_logs());
+    cluster.kill(3);
+    outrun(&mut cluster);
+    cluster.kill(WITNESS);
+    cluster.fill(1, 2);
+    cluster.settled();
+    cluster.kill(1);
+    let began = cluster.world.now();
+    cluster.start(WITNESS);
+    cluster.start(3);
+    assert!(!installs(&mut cluster, 3));
+    let took = cluster.world.now() - began;
+    assert!(took < seconds(15), "it took {took:?}");
+    certifies(&mut cluster, 3);
+}
+
 #[test]
 fn a_seat_with_unconfirmed_tables_is_silent_while_raft_goes_on() {
     let mut cluster = begun(with_short_logs());
@@ -403,10 +422,16 @@ fn a_seat_that_waits_for_a_snapshot_does_not_blame_the_leader() {
     assert!(!cluster.has_logged(3, "complains about its leader"));
 
     // Now the leader can commit nothing without this node, and no quorum of seats shows that the node is behind.
+    cluster.open(1, "Door", 5);
     cluster.kill(3);
     cluster.kill(2);
     cluster.start(3);
     cluster.run_for(seconds(30));
     assert!(cluster.alarm(3, "snapshot_too_large").is_some());
-    assert!(!cluster.has_logged(3, "complains about its leader"));
+    for id in [3, WITNESS] {
+        assert!(
+            !cluster.has_logged(id, "complains about its leader"),
+            "node {id}"
+        );
+    }
 }

@@ -10,7 +10,7 @@ use aegis_storage::{ReceiveError, SnapshotHeader, SnapshotReceiver, Store};
 use bytes::Bytes;
 use openraft::Snapshot;
 use openraft::async_runtime::watch::WatchReceiver as _;
-use tokio::sync::{Mutex, watch};
+use tokio::sync::Mutex;
 use tokio::task::spawn_blocking;
 use tokio::time::{sleep, timeout};
 use tokio_util::task::AbortOnDropHandle;
@@ -118,8 +118,6 @@ pub(crate) struct TransferReceiver {
     screening: Screening,
     store: Store,
     transfer: Mutex<Option<Transfer>>,
-    /// The leader that has last offered a snapshot, and the last index in it.
-    offered: watch::Sender<Option<(RaftVote, u64)>>,
     pub(crate) failures: TransferFailures,
 }
 
@@ -140,18 +138,8 @@ impl TransferReceiver {
             screening,
             store,
             transfer: Mutex::new(None),
-            offered: watch::Sender::new(None),
             failures,
         }
-    }
-
-    /// Returns true if the present leader has offered a snapshot whose entries this node still lacks.
-    pub(crate) fn awaits_snapshot(&self) -> bool {
-        let (vote, offered) = (
-            self.installer.core.metrics().borrow_watched().vote,
-            *self.offered.borrow(),
-        );
-        offered.is_some_and(|(leader, index)| leader == vote && self.applied() < Some(index))
     }
 
     /// Handles one step of a transfer.
@@ -195,7 +183,6 @@ impl TransferReceiver {
                         bytes,
                         "the leader offers a snapshot"
                     );
-                    self.offered.send_replace(Some((leader, last.index)));
                     self.start_transfer(&mut transfer, digest, bytes).await
                 }
                 SnapshotStep::Chunk { offset, data } => {
