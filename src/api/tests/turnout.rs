@@ -68,7 +68,8 @@ async fn a_non_voter_is_counted_through_the_nearest_delegate_that_voted() {
 
 #[tokio::test]
 async fn each_non_voter_of_a_large_electorate_is_listed_once() {
-    let world = ApiWorld::with_agents(500).await;
+    let world = ApiWorld::with_agents(250).await;
+    world.register_all((251..=500).map(|n| world.attested(n)).collect());
     let proposal = world.propose().await;
     let path = format!("/proposals/{proposal}/non-voters?limit=300");
     let first = world.read(&path).await;
