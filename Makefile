@@ -13,8 +13,6 @@ export PATH := $(if $(wildcard /usr/lib/ccache),/usr/lib/ccache:)$(PATH):$(HOME)
 
 # All builds but the release use these options, so that they share their libraries.
 DEV := --workspace --no-default-features
-# Clippy and rustdoc have a folder of their own, so that a build does not wait for their lock.
-LINT := $(DEV) --target-dir "$(CARGO_TARGET_DIR)/lint"
 PRODUCT := --exclude aegis-sim --exclude aegis-simulation --exclude aegis-testkit
 SIMULATION := --bin aegis-guest --bin aegis-simulate
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
@@ -34,7 +32,7 @@ run: ports steps build ## Build, start four nodes in ./data and certify 16 votes
 	@exec "$(AEGIS)" demo --data ./data
 
 .PHONY: test
-test: deps test-deps ## Run all tests
+test: test-deps build-tests ## Run all tests
 	scripts/test $(DEV)
 
 .PHONY: test-levels
@@ -68,6 +66,10 @@ clean-data: ## Remove ./data, so that `make run` starts over
 build: deps ## Build the binary, mostly without optimisation
 	cargo build $(DEV) $(PRODUCT)
 
+.PHONY: build-tests
+build-tests: deps ## Build the binary and all tests
+	cargo test $(DEV) --no-run
+
 .PHONY: release
 release: deps ## Build the optimised binary that the benchmarks measure
 	cargo build --release --workspace $(PRODUCT)
@@ -100,7 +102,7 @@ languages: deps ## Check the catalogues in src/language/catalogues
 .PHONY: lint
 lint: deps test-deps chart-check ## Check formatting, and lint Rust, Python, JavaScript, shell scripts and the chart; changes no file
 	cargo fmt --all --check
-	cargo clippy $(LINT) --all-targets -- -D warnings
+	cargo clippy $(DEV) --all-targets -- -D warnings
 	flake8 --max-line-length 115 $(PYTHON)
 	/usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON)
 	tests/clients/node_modules/.bin/eslint --config tests/clients/eslint.config.mjs $(JAVASCRIPT)
@@ -114,7 +116,7 @@ chart-check: test-deps ## Lint the Helm chart, and check what it renders
 
 .PHONY: docs
 docs: deps ## Build the Rust documentation with warnings as errors
-	RUSTDOCFLAGS="-D warnings" cargo doc $(LINT) --no-deps
+	RUSTDOCFLAGS="-D warnings" cargo doc $(DEV) --no-deps
 
 .PHONY: layers
 layers: deps ## Check the dependencies between crates, and on libraries
