@@ -1,4 +1,5 @@
-//! The container image, the compose file and the units for systemd. `compose.rs` runs the services.
+//! The tarball, the container image, the compose file and the units for systemd.
+//! `compose.rs` runs the services.
 
 use std::collections::BTreeSet;
 use std::process::Command;
@@ -7,6 +8,24 @@ use aegis_testkit::rights;
 
 use crate::cluster::bin;
 use crate::monitoring::{items, project, read, yaml};
+use crate::packages::run;
+
+#[test]
+fn the_tarball_has_the_configuration_and_the_files_that_it_links_to() {
+    let folder = tempfile::tempdir().unwrap();
+    // Any program with a version will do, and compressing ours takes a minute.
+    let mut dist = Command::new(project("scripts/dist"));
+    run(dist.arg("/usr/bin/python3").arg(folder.path()));
+    let check = r#"
+        sha256sum --check ./*.sha256
+        tar --extract --strip-components 1 --file ./*.tar.gz
+        sha256sum --check --quiet SHA256SUMS
+        diff --recursive config/helm "$0"
+        ./aegis --version"#;
+    let mut shell = Command::new("bash");
+    shell.args(["-ec", check]).arg(project("config/helm"));
+    assert!(run(shell.current_dir(&folder)).contains("Python"));
+}
 
 #[test]
 fn the_image_is_built_with_a_toolchain_that_is_new_enough() {
