@@ -32,7 +32,7 @@ run: ports steps build ## Build, start four nodes in ./data and certify 16 votes
 	@exec "$(AEGIS)" demo --data ./data
 
 .PHONY: test
-test: test-deps build-tests ## Run all tests
+test: deps test-deps build-tests ## Run all tests
 	scripts/test $(DEV)
 
 .PHONY: test-levels
