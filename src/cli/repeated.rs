@@ -1,12 +1,14 @@
 //! Tests files that repeat one text many times, as a broken program may write them. The time to read or refuse them must
 //! grow only linearly with their length.
 
-use std::time::{Duration, Instant};
+use std::time::Duration;
+
+use rustix::time::{ClockId, clock_gettime};
 
 use crate::voter::policy_file;
 
-/// A time limit that a linear parser keeps even while other tests run, and that a quadratic one exceeds.
-const PATIENCE: Duration = Duration::from_secs(10);
+/// A linear parser keeps this limit, and a quadratic one exceeds it.
+const CPU_TIME_MAX: Duration = Duration::from_secs(10);
 const BYTES: usize = 256 << 10;
 
 /// The beginnings of the test files: nothing, or the first lines of an election format.
@@ -62,6 +64,10 @@ const REPEATED: [&str; 40] = [
     "[",
 ];
 
+fn cpu_time() -> Duration {
+    clock_gettime(ClockId::ThreadCPUTime).try_into().unwrap()
+}
+
 #[test]
 fn the_time_to_read_a_file_grows_linearly_with_its_length() {
     let folder = tempfile::tempdir().unwrap();
@@ -71,11 +77,11 @@ fn the_time_to_read_a_file_grows_linearly_with_its_length() {
         for repeated in REPEATED {
             let text = format!("{beginning}{}", repeated.repeat(BYTES / repeated.len()));
             std::fs::write(&policy, &text).unwrap();
-            let begun = Instant::now();
+            let begun = cpu_time();
             drop(aegis_elections::parse(text.into_bytes(), &options));
             assert!(policy_file::read(&policy).is_err());
-            let took = begun.elapsed();
-            assert!(took < PATIENCE, "{beginning:?} {repeated:?}: {took:?}");
+            let took = cpu_time() - begun;
+            assert!(took < CPU_TIME_MAX, "{beginning:?} {repeated:?}: {took:?}");
         }
     }
 }
