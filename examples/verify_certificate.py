@@ -11,6 +11,7 @@ import base64
 import hashlib
 import json
 import sys
+from functools import lru_cache
 from typing import Any, NamedTuple, NoReturn
 
 from cryptography.exceptions import InvalidSignature
@@ -149,6 +150,8 @@ def plain_key(jwk: dict[str, str]) -> dict[str, str]:
     return {member: jwk[member] for member in JWK}
 
 
+# Every certificate names the keys of the seats again.
+@lru_cache(maxsize=1_024)
 def has_prime_order(key: bytes) -> bool:
     """Whether a key is the canonical encoding of a point of prime order. Libraries accept other keys, and disagree
     about their signatures."""
