@@ -38,7 +38,7 @@ impl Tables {
     }
 
     pub fn rows(&self, table: Table) -> usize {
-        self.0.keys().filter(|(id, _)| *id == table.id()).count()
+        rows_between(&self.0, table, &[], None).count()
     }
 
     /// Returns the rows that `before` lacks, or has with another value.
@@ -51,14 +51,11 @@ impl Tables {
 
     /// Returns the tables that differ from `before`.
     pub fn changed_since(&self, before: &Self) -> Vec<Table> {
-        let rows = |tables: &Self, table: Table| {
-            let all = tables.0.iter();
-            let rows = all.filter(|((id, _), _)| *id == table.id());
-            rows.map(|(row_key, value)| (row_key.clone(), value.clone()))
-                .collect::<Vec<_>>()
-        };
         let mut changed = Table::ALL.to_vec();
-        changed.retain(|table| rows(self, *table) != rows(before, *table));
+        changed.retain(|table| {
+            let [new, old] = [self, before].map(|it| rows_between(&it.0, *table, &[], None));
+            new.ne(old)
+        });
         changed
     }
 

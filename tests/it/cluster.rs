@@ -28,6 +28,8 @@ pub fn bin() -> &'static str {
 
 /// How long a test waits for something that must happen.
 pub const PATIENCE: Duration = Duration::from_secs(60);
+const PROBE_PAUSE_MIN: Duration = Duration::from_millis(20);
+const PROBE_PAUSE_MAX: Duration = Duration::from_millis(200);
 
 /// Waits until `probe` returns a value.
 pub async fn eventually<T, F>(what: &str, mut probe: impl FnMut() -> F) -> T
@@ -43,7 +45,9 @@ where
             began.elapsed() < PATIENCE,
             "waited {PATIENCE:?} in vain until {what}"
         );
-        tokio::time::sleep(Duration::from_millis(20)).await;
+        // Frequent probes would take the CPU from the nodes that they wait for.
+        let pause = (began.elapsed() / 10).clamp(PROBE_PAUSE_MIN, PROBE_PAUSE_MAX);
+        tokio::time::sleep(pause).await;
     }
 }
 
@@ -73,7 +77,8 @@ pub fn aegis_ok(args: &[&str]) -> String {
 pub fn client(timeout: Duration) -> Client {
     // The first test in the process installs the provider. For all others, this fails without harm.
     let _ = rustls::crypto::aws_lc_rs::default_provider().install_default();
-    Client::builder().timeout(timeout).build().unwrap()
+    let client = Client::builder().timeout(timeout).tls_certs_only([]);
+    client.build().unwrap()
 }
 
 /// Returns a network of loopback addresses that no other test uses.

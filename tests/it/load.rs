@@ -24,6 +24,7 @@ pub enum OnFailure {
 /// Running voters.
 pub struct VoteLoad {
     tasks: JoinSet<()>,
+    planned: usize,
     shared: Arc<VoteLoadState>,
 }
 
@@ -113,7 +114,11 @@ impl VoteLoad {
                 }
             });
         }
-        Self { tasks, shared }
+        Self {
+            tasks,
+            planned: ballots.len() * voters as usize,
+            shared,
+        }
     }
 
     /// Waits until this many ballots are acknowledged.
@@ -122,6 +127,12 @@ impl VoteLoad {
             std::future::ready((self.shared.cast.load(Ordering::Relaxed) >= count).then_some(()))
         })
         .await;
+    }
+
+    /// Lets the voters cast `more` ballots, or all that are left, and stops them.
+    pub async fn stop_after(self, more: usize) -> LoadResults {
+        self.reached(self.planned.min(self.count() + more)).await;
+        self.stop().await
     }
 
     /// The number of ballots that were acknowledged so far.

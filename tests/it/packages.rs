@@ -21,7 +21,9 @@ pub fn run(command: &mut Command) -> String {
 
 /// The compiler of TypeScript.
 fn tsc() -> Command {
-    Command::new(project("tests/clients/node_modules/.bin/tsc"))
+    let mut tsc = Command::new(project("tests/clients/node_modules/.bin/tsc"));
+    tsc.arg("--skipDefaultLibCheck");
+    tsc
 }
 
 fn python(program: &str) -> Command {

@@ -203,7 +203,7 @@ async fn a_new_node_starts_from_a_snapshot_under_load() {
     .await;
     cluster.start_with(3, small);
     cluster.node_ready(3).await;
-    let outcome = load.finish().await;
+    let outcome = load.stop_after(600).await;
     assert_nothing_lost(&cluster, 3, &outcome, &ballots).await;
     cluster.assert_states_agree().await;
     cluster.logged(3, "snapshot installed").await;

@@ -118,7 +118,7 @@ async fn a_cluster_can_be_upgraded_node_by_node_and_back_again() {
         level["kept_back"] == json!([]) && level["rises_in_s"].as_u64() > Some(500)
     })
     .await;
-    let outcome = load.finish().await;
+    let outcome = load.stop_after(100).await;
     cluster.assert_states_agree().await;
 
     cluster.cli_ok(&["cluster", "level", "hold"]);

@@ -45,6 +45,7 @@ impl Reaction {
 #[derive(Default)]
 struct Replay {
     answers: BTreeMap<String, String>,
+    refusals: BTreeMap<String, String>,
     /// A path, and the answer in place of the real one.
     lie: Option<(String, String)>,
     sent: Vec<Value>,
@@ -98,7 +99,8 @@ impl<'f> LyingNode<'f> {
             if !answer.is_empty() {
                 return Some(("200 OK".to_owned(), json, answer));
             }
-            let problem = curl(&["-s"], &node, path);
+            let known = replay.refusals.entry(path.to_owned());
+            let problem = known.or_insert_with(|| curl(&["-s"], &node, path)).clone();
             let status = &serde_json::from_str::<Value>(&problem).unwrap()["status"];
             Some((format!("{status} Refused"), json, problem))
         });
@@ -135,6 +137,7 @@ impl<'f> LyingNode<'f> {
             (reaction, Vec::from_iter(sent.iter().filter_map(signed)))
         };
         self.replay.lock().unwrap().answers.clear();
+        self.replay.lock().unwrap().refusals.clear();
         let (honest, expected) = run(None);
         assert!(!honest.has_refused, "{name}: {honest:?}");
         let mut answers = Vec::from_iter(self.replay.lock().unwrap().answers.clone());
