@@ -15,6 +15,9 @@ export PATH := $(if $(wildcard /usr/lib/ccache),/usr/lib/ccache:)$(PATH):$(HOME)
 DEV := --workspace --no-default-features
 PRODUCT := --exclude aegis-sim --exclude aegis-simulation --exclude aegis-testkit
 SIMULATION := --bin aegis-guest --bin aegis-simulate
+# `cargo clippy -- -D warnings` sets these variables. With them, rustdoc reuses the crates that clippy has checked.
+AS_CLIPPY := RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-driver" \
+    CLIPPY_ARGS=-D__CLIPPY_HACKERY__warnings__CLIPPY_HACKERY__
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
@@ -100,9 +103,15 @@ languages: deps ## Check the catalogues in src/language/catalogues
 	cargo test -p aegis-language
 
 .PHONY: lint
-lint: deps test-deps chart-check ## Check formatting, and lint Rust, Python, JavaScript, shell scripts and the chart; changes no file
+lint: lint-rust lint-scripts chart-check ## Run all linters; changes no file
+
+.PHONY: lint-rust
+lint-rust: deps ## Check the formatting, and run clippy
 	cargo fmt --all --check
 	cargo clippy $(DEV) --all-targets -- -D warnings
+
+.PHONY: lint-scripts
+lint-scripts: test-deps ## Lint Python, JavaScript and shell scripts, and check their types
 	flake8 --max-line-length 115 $(PYTHON)
 	/usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON)
 	tests/clients/node_modules/.bin/eslint --config tests/clients/eslint.config.mjs $(JAVASCRIPT)
@@ -116,7 +125,7 @@ chart-check: test-deps ## Lint the Helm chart, and check what it renders
 
 .PHONY: docs
 docs: deps ## Build the Rust documentation with warnings as errors
-	RUSTDOCFLAGS="-D warnings" cargo doc $(DEV) --no-deps
+	$(AS_CLIPPY) RUSTDOCFLAGS="-D warnings" cargo doc $(DEV) --no-deps
 
 .PHONY: layers
 layers: deps ## Check the dependencies between crates, and on libraries
