@@ -89,6 +89,10 @@ vote() {
     aegis proposals certificate "$1" --wait --timeout 90 --out "$1.certificate" >/dev/null
 }
 
+is_silent() {
+    aegis -o json status | json "next(m['state'] for m in it['members'] if m['id'] == $1)" | grep -x silent
+}
+
 has_roles() {
     local each='"witness" if m["witness"] else "standby" if m["standby"] else m["role"], m["zone"]'
     aegis -o json status |
@@ -150,6 +154,7 @@ run "$(from_manual add-learner)"
 check 'with a standby' 1
 
 crash 2
+until_true 'node 2 is silent' is_silent 2
 run "$(from_manual '--replaces 2')"
 said 'api.certificate = "own.pem"'
 install 6 2
