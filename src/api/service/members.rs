@@ -26,7 +26,8 @@ fn check_addresses(others: &[Member], peer: &str, api: &str) -> Result<(), Chang
         });
         if let Some(address) = in_use {
             let reason = format!(
-                "node {} has the address {address} already; choose another one",
+                "node {} has the address {address} already; choose another one, or, if that node has just stopped, \
+                 try again when `aegis status` shows it as silent",
                 member.id
             );
             return Err(ChangeError::Invalid { reason });
@@ -133,5 +134,36 @@ impl Service {
             committee.count(),
             committee.quorum()
         )))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn member(id: u64, state: &str) -> Member {
+        let member = serde_json::json!({
+            "id": id, "name": format!("node-{id}"), "role": "voter", "state": state,
+            "peer_address": format!("host-{id}:8004"), "api_address": "api:8003",
+        });
+        serde_json::from_value(member).unwrap()
+    }
+
+    #[test]
+    fn the_addresses_of_a_member_are_free_once_it_is_silent() {
+        for (peer, api) in [("HOST-2:8004", "new:8003"), ("new:8004", "api:8003")] {
+            assert!(matches!(
+                check_addresses(&[member(2, "following")], peer, api),
+                Err(ChangeError::Invalid { reason })
+                    if reason.starts_with("node 2 has") && reason.ends_with("shows it as silent")
+            ));
+            assert!(check_addresses(&[member(2, "silent")], peer, api).is_ok());
+        }
+    }
+
+    #[test]
+    fn members_share_the_address_of_a_load_balancer() {
+        let members = [member(1, "leading"), member(2, "following")];
+        assert!(check_addresses(&members, "host-3:8004", "api:8003").is_ok());
     }
 }
