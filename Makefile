@@ -6,10 +6,10 @@ SHELL := /bin/bash
 .NOTPARALLEL:
 MAKEFLAGS += --no-print-directory
 
-# The target directory is outside of the working copy, so that every clone finds RocksDB already compiled. If ccache is
-# installed, it also shares compiled files between target directories.
+# The target directory is outside of the working copy, so that every clone finds the libraries already compiled.
 export CARGO_TARGET_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/aegis/target
-export PATH := $(if $(wildcard /usr/lib/ccache),/usr/lib/ccache:)$(PATH):$(HOME)/.cargo/bin
+export RUSTC_WRAPPER ?= $(CURDIR)/scripts/rustc
+export PATH := $(PATH):$(HOME)/.cargo/bin
 
 # All builds but the release use these options, so that they share their libraries.
 DEV := --workspace --no-default-features
