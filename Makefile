@@ -9,8 +9,6 @@ MAKEFLAGS += --no-print-directory
 # The target directory is outside of the working copy, so that every clone finds the libraries already compiled.
 export CARGO_TARGET_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/aegis/target
 export RUSTC_WRAPPER ?= $(CURDIR)/scripts/rustc
-# Its inlining makes stack frames larger.
-export RUST_MIN_STACK ?= 16777216
 export PATH := $(PATH):$(HOME)/.cargo/bin
 
 # All builds but the release use these options, so that they share their libraries.
