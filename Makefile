@@ -124,8 +124,8 @@ chart-check: test-deps ## Lint the Helm chart, and check what it renders
 	PATH="$$PATH:$$(scripts/helm-folder "$(CARGO_TARGET_DIR)/helm")" /usr/bin/python3 -B tests/kubernetes/chart.py
 
 .PHONY: docs
-docs: deps ## Build the Rust documentation with warnings as errors
-	$(AS_CLIPPY) RUSTDOCFLAGS="-D warnings" cargo doc $(DEV) --no-deps
+docs: deps ## Check the Rust documentation, with warnings as errors
+	$(AS_CLIPPY) RUSTDOC="$(CURDIR)/scripts/rustdoc" RUSTDOCFLAGS="-D warnings" cargo doc $(DEV) --no-deps
 
 .PHONY: layers
 layers: deps ## Check the dependencies between crates, and on libraries
