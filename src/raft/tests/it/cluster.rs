@@ -44,6 +44,8 @@ pub fn test_settings() -> RaftSettings {
         election_timeout_max: Duration::from_secs(3),
         submit_deadline: LONG,
         read_deadline: LONG,
+        // A cut loses calls but keeps the connection, so only this timeout ends a transfer that began during the cut.
+        snapshot_timeout: LONG / 3,
         ..RaftSettings::default()
     }
 }

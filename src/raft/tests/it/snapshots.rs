@@ -81,7 +81,6 @@ async fn a_node_that_lags_far_behind_is_sent_a_snapshot() {
 async fn a_transfer_survives_lost_messages() {
     let settings = RaftSettings {
         replication_timeout: std::time::Duration::from_millis(300),
-        snapshot_timeout: std::time::Duration::from_secs(10),
         ..frequent()
     };
     let mut cluster = RaftCluster::founded(3, settings).await;
