@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use aegis_peers::{FrameStream, Peers};
 use bytes::Bytes;
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, ready};
 use futures::stream::{self, BoxStream};
 use futures::{Stream, StreamExt};
 use openraft::RaftNetworkFactory;
@@ -155,8 +155,13 @@ impl RaftClient {
         let Some(first) = input.next().await else {
             return Ok(stream::empty().boxed());
         };
+        if has_gap(&first) {
+            return Err(unreachable(&EntriesPurged { node: self.target }));
+        }
         let term = first.vote.leader_id.term;
-        let input = stream::iter([first]).chain(input);
+        // A later gap ends this stream, and openraft begins the next one with it.
+        let rest = input.take_while(|request| ready(!has_gap(request)));
+        let input = stream::iter([first]).chain(rest);
         let sent = Arc::new(AtomicU64::new(0));
         let counter = Arc::clone(&sent);
         let (roster, target) = (Arc::clone(&self.network.roster), self.target);
@@ -190,6 +195,14 @@ impl RaftClient {
     }
 }
 
+/// The log skips purged entries when it is read, and openraft does not check that. A follower cannot see the gap, since
+/// it numbers the entries of an append itself.
+fn has_gap(request: &AppendEntriesRequest<Types>) -> bool {
+    let previous = request.prev_log_id.map(|id| id.index);
+    let first = request.entries.first();
+    first.is_some_and(|entry| entry.log_id.index.checked_sub(1) != previous)
+}
+
 /// The leader's side of one stream of appends.
 struct AppendSession<'s> {
     client: &'s RaftClient,
@@ -206,6 +219,11 @@ impl AppendSession<'_> {
         loop {
             let is_waiting = self.sent.load(Ordering::Relaxed) > self.answered;
             match timeout(self.client.network.replication_timeout, self.answers.next()).await {
+                // Without an error, openraft would resume its last replication, even if a snapshot has replaced it.
+                Ok(None) if self.answered == 0 => {
+                    let node = self.client.target;
+                    return Some(Err(unreachable(&StreamUnanswered { node })));
+                }
                 Ok(None) => return None,
                 Ok(Some(Ok(answer))) => {
                     self.answered += 1;
@@ -401,6 +419,18 @@ struct AppendTimeout {
     after: Duration,
 }
 
+#[derive(Debug, thiserror::Error)]
+#[error("node {node} has ended a stream of appends without an answer")]
+struct StreamUnanswered {
+    node: RawId,
+}
+
+#[derive(Debug, thiserror::Error)]
+#[error("the next entries for node {node} are no longer in the log")]
+struct EntriesPurged {
+    node: RawId,
+}
+
 /// A follower refused an append because of its timestamps.
 #[derive(Debug, thiserror::Error)]
 #[error("node {node} refused the timestamp {stamp_ms}, because its own clock shows {clock_ms}")]
@@ -408,4 +438,32 @@ struct TimestampsAhead {
     node: RawId,
     stamp_ms: u64,
     clock_ms: u64,
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::types::{Payload, RaftEntry, log_id};
+
+    fn append(previous: Option<u64>, entries: &[u64]) -> AppendEntriesRequest<Types> {
+        let entry = |index: &u64| RaftEntry {
+            log_id: log_id(1, *index),
+            payload: Payload::Blank,
+        };
+        AppendEntriesRequest {
+            vote: RaftVote::new_committed(1, 1),
+            prev_log_id: previous.map(|index| log_id(1, index)),
+            entries: entries.iter().map(entry).collect(),
+            leader_commit: None,
+        }
+    }
+
+    #[test]
+    fn an_append_has_a_gap_unless_its_entries_follow_the_previous_one() {
+        assert!(!has_gap(&append(None, &[0, 1])));
+        assert!(!has_gap(&append(Some(4), &[5, 6])));
+        assert!(!has_gap(&append(Some(4), &[])));
+        assert!(has_gap(&append(None, &[1])));
+        assert!(has_gap(&append(Some(4), &[6, 7])));
+    }
 }

@@ -22,6 +22,7 @@ pub struct NetworkFaults {
     /// The total size of all calls that arrived on connections for bulk data.
     bulk_bytes: AtomicU64,
     pre_votes: Mutex<BTreeMap<u64, u64>>,
+    unanswered_streams: AtomicU64,
 }
 
 impl NetworkFaults {
@@ -49,6 +50,11 @@ impl NetworkFaults {
     /// The number of requests for a pre-vote that have arrived from a node.
     pub fn pre_votes(&self, from: u64) -> u64 {
         *self.pre_votes.lock().unwrap().entry(from).or_default()
+    }
+
+    /// The number of streams that have lost a message and then ended without an error.
+    pub fn unanswered_streams(&self) -> u64 {
+        self.unanswered_streams.load(Ordering::Relaxed)
     }
 
     /// Restores all connections.
@@ -146,6 +152,9 @@ fn fall_silent(
     futures::stream::poll_fn(move |cx| {
         loop {
             let next = ready!(stream.poll_next_unpin(cx));
+            if is_lost && next.is_none() {
+                faults.unanswered_streams.fetch_add(1, Ordering::Relaxed);
+            }
             if !matches!(next, Some(Ok(_))) {
                 return Poll::Ready(next);
             }

@@ -103,6 +103,32 @@ async fn a_transfer_survives_lost_messages() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_follower_that_waits_for_a_snapshot_gets_no_later_entries() {
+    let cluster = RaftCluster::founded(3, frequent()).await;
+    let (leader, follower) = (cluster.leader().await, cluster.follower().await);
+    cluster.faults.cut(leader, follower);
+    let load = CommandLoad::start(&cluster, &[leader], 8);
+    load.progress(200).await;
+    load.finish().await;
+    purged(&cluster, leader, 20).await;
+
+    // The leader now opens a stream only to send a new commit index.
+    let unanswered = cluster.faults.unanswered_streams();
+    cluster.submit(leader, "last").await.unwrap();
+    eventually("the end of a stream", async || {
+        (cluster.faults.unanswered_streams() > unanswered).then_some(())
+    })
+    .await;
+    cluster.faults.heal();
+
+    let first = eventually("a command on the follower", async || {
+        cluster.journal(follower).into_iter().next()
+    });
+    assert_eq!(first.await, cluster.journal(leader)[0]);
+    cluster.agreed(&[1, 2, 3]).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_restarted_node_continues_from_its_snapshot_and_log() {
     let mut cluster = RaftCluster::founded(1, frequent()).await;
     let load = CommandLoad::start(&cluster, &[1], 16);
