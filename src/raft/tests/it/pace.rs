@@ -58,14 +58,14 @@ async fn a_follower_that_is_behind_does_not_report_the_leader() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 4)]
 async fn an_overloaded_leader_refuses_before_the_deadline() {
     let settings = RaftSettings {
-        submit_deadline: Duration::from_millis(500),
+        submit_deadline: Duration::from_secs(3),
         ..test_settings()
     };
     let cluster = RaftCluster::founded(3, settings).await;
     let leader = cluster.leader().await;
     for number in [1, 2, 3].into_iter().filter(|number| *number != leader) {
         let slowness_ms = &cluster.running(number).slowness_ms;
-        slowness_ms.store(100, Ordering::Relaxed);
+        slowness_ms.store(300, Ordering::Relaxed);
     }
     let raft = cluster.raft(leader);
     let mut refused = Vec::new();
@@ -77,7 +77,7 @@ async fn an_overloaded_leader_refuses_before_the_deadline() {
     }
     assert!(
         !refused.is_empty(),
-        "no command was refused, although followers need 100 ms for each"
+        "no command was refused, although followers need 300 ms for each"
     );
     let busy = RaftSubmitError::Declined(Decline::Busy);
     assert!(refused.iter().all(|error| *error == busy), "{refused:?}");
