@@ -155,7 +155,7 @@ soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each
 
 .PHONY: life
 life: release test-deps ## As root, run a cluster with all features and faults for MINUTES (default 60); SEED repeats a run
-	older=$$(scripts/older-binary f2c475c); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
+	older=$$(scripts/older-binary 8fd6057); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
 	    AEGIS_LIFE_MINUTES=$(or $(MINUTES),60) AEGIS_LIFE_SEED=$(or $(SEED),$$RANDOM) \
 	    cargo test $(DEV) --test cluster -- life:: --nocapture
 

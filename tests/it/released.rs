@@ -7,14 +7,17 @@
 mod answers;
 mod completions;
 mod features;
+mod fifth;
 mod openapi;
 pub mod running;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use serde_json::Value;
+use tempfile::TempDir;
 
 use crate::cluster::aegis_ok;
 
@@ -28,6 +31,9 @@ const SECOND: &str = "7534562";
 const THIRD: &str = "9009866";
 /// The first release with elections of several seats, drafts, signers, quantum-safe proofs and mirrors.
 const FOURTH: &str = "f2c475c";
+/// The first release with meetings, departures, exports, deletions and the MCP proxy.
+const FIFTH: &str = "8fd6057";
+const COMMITS: [&str; 5] = [FIRST, SECOND, THIRD, FOURTH, FIFTH];
 
 /// The folder with the data of a released version.
 struct Release(PathBuf);
@@ -38,7 +44,7 @@ impl Release {
         let entries = fs::read_dir(folder).unwrap();
         let paths = entries.map(|entry| entry.unwrap().path());
         let releases: Vec<_> = paths.filter(|path| path.is_dir()).map(Self).collect();
-        assert!(!releases.is_empty());
+        assert_eq!(releases.len(), COMMITS.len());
         releases
     }
 
@@ -46,8 +52,20 @@ impl Release {
         Self(crate::monitoring::project("tests/data/released").join(commit))
     }
 
+    /// The release of this commit, and all later ones.
+    fn since(commit: &str) -> impl Iterator<Item = Self> {
+        let all = Self::all().into_iter();
+        all.filter(move |release| release.is_at_least(commit))
+    }
+
     fn is(&self, commit: &str) -> bool {
         self.0.ends_with(commit)
+    }
+
+    /// Returns true if this is the release of that commit, or a later one.
+    fn is_at_least(&self, commit: &str) -> bool {
+        let mut later = COMMITS.iter().skip_while(|earlier| **earlier != commit);
+        later.any(|commit| self.is(commit))
     }
 
     fn path(&self, name: &str) -> String {
@@ -56,6 +74,21 @@ impl Release {
 
     fn read(&self, name: &str) -> String {
         fs::read_to_string(self.path(name)).unwrap()
+    }
+
+    /// Unpacks these files of an archive, or all if none are named.
+    fn unpack(&self, archive: &str, files: &[&str]) -> TempDir {
+        let folder = TempDir::new().unwrap();
+        let mut tar = Command::new("tar");
+        tar.args(["--no-same-owner", "-xJf", &self.path(archive), "-C"]);
+        assert!(
+            tar.arg(folder.path())
+                .args(files)
+                .status()
+                .unwrap()
+                .success()
+        );
+        folder
     }
 
     /// The known mistakes in this release's API document.

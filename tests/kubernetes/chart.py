@@ -27,6 +27,11 @@ def settings(objects: dict[str, Any]) -> dict[str, str]:
     return {it["name"]: it["value"] for it in node["env"]}
 
 
+def value_paths(schema: dict[str, Any]) -> set[tuple[str, ...]]:
+    members = schema.get("properties", {}).items()
+    return {(), *((name, *path) for name, member in members for path in value_paths(member))}
+
+
 plain, full = rendered("--set", "image=aegis:1"), rendered(*ALL)
 assert set(plain) == {"StatefulSet/aegis", "PodDisruptionBudget/aegis", "Service/aegis", "Service/aegis-nodes"}
 assert [it["StatefulSet/aegis"]["spec"]["replicas"] for it in (plain, full)] == [3, 4]
@@ -40,6 +45,14 @@ for rule, file in (("alerts", "alerts.yml"), ("mirror-alerts", "mirror_alerts.ym
     assert full[f"PrometheusRule/aegis-{rule}"]["spec"] == expected
 dashboards = {name: json.loads(text) for name, text in full["ConfigMap/aegis-dashboards"]["data"].items()}
 assert dashboards == {it.name: json.loads(it.read_text()) for it in CONFIG.glob("grafana/dashboards/*.json")}
+
+known = value_paths(json.loads((CONFIG / "helm/values.schema.json").read_text()))
+releases = list(Path("tests/data/released").glob("*/helm-values.yaml"))
+assert releases
+for values in releases:
+    gone = value_paths(json.loads(values.with_suffix(".schema.json").read_text())) - known
+    assert not gone, (values, gone)
+    assert rendered("--values", str(values), "--set", "image=aegis:1") == plain, values
 
 chart = yaml.safe_load((CONFIG / "helm/Chart.yaml").read_text())
 assert re.findall('(?m)^version = "(.*)"', Path("Cargo.toml").read_text()) == [chart["appVersion"]]

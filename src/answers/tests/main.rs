@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::{
-    ApiPath, ProblemDocument, Raw, agents, analysis, audit, committee, erasures, governance, node,
-    proposals, results, signers, tiers, votes,
+    ApiPath, ProblemDocument, Raw, agents, analysis, audit, bundle, committee, erasures,
+    governance, meetings, node, proposals, results, signers, spaces, tiers, votes,
 };
 use aegis_ledger::{Document, Genesis};
 use serde::Serialize;
@@ -25,6 +25,7 @@ fn checks() -> Vec<(&'static str, AnswerCheck)> {
         typed(analysis::SUMMARY),
         typed(audit::LIST),
         typed(audit::VERIFY),
+        typed(bundle::AUTHOR_SIGNATURE),
         typed(committee::READ),
         typed(erasures::LIST),
         typed(governance::DELEGATIONS),
@@ -33,6 +34,9 @@ fn checks() -> Vec<(&'static str, AnswerCheck)> {
         typed(governance::MODULES),
         typed(governance::PARAMETERS),
         typed(governance::POLICIES),
+        typed(meetings::ATTENDANCE),
+        typed(meetings::MINUTES),
+        typed(meetings::READ),
         typed(node::STATUS),
         typed(proposals::LIST),
         typed(proposals::READ),
@@ -42,6 +46,7 @@ fn checks() -> Vec<(&'static str, AnswerCheck)> {
         typed(signers::JWKS),
         typed(signers::LIST),
         typed(signers::READ),
+        typed(spaces::READ),
         typed(tiers::LIST),
         typed(votes::OF_PROPOSAL),
         raw(node::GENESIS, |text| {
@@ -102,16 +107,14 @@ fn losses(at: &str, read: &Value, written: Option<&Value>) -> Vec<String> {
 fn is_answer_of(template: &str, file_stem: &str) -> bool {
     let name = file_stem.trim_end_matches("_limit_1000");
     let template = template.trim_start_matches('/').replace('/', "_");
-    // The only signer in the released data has this name.
-    let template = template.replace("{name}", "deploy");
+    let template = template.replace("{name}", "{id}");
     let Some((before, after)) = template.split_once("{id}") else {
         return name == template;
     };
     let id = name
         .strip_prefix(before)
         .and_then(|id| id.strip_suffix(after));
-    let number = id.and_then(|id| id.strip_prefix("prop_"));
-    number.is_some_and(|number| number.parse::<u64>().is_ok())
+    id.is_some_and(|id| !id.trim_start_matches("prop_").contains('_'))
 }
 
 fn faults(file_stem: &str, text: &str) -> Vec<String> {

@@ -95,6 +95,14 @@ fn released_histories_of_level_6_produce_the_same_bytes() {
     assert_same_bytes(histories);
 }
 
+#[test]
+fn released_histories_of_level_7_produce_the_same_bytes() {
+    let file = include_bytes!("../../../tests/data/released/8fd6057/histories.postcard");
+    let histories: Vec<ReleasedHistory> = postcard::from_bytes(file).unwrap();
+    assert!(histories.iter().all(|history| history.level == 7));
+    assert_same_bytes(histories);
+}
+
 /// Before the level rises, everything is the same as if it never rose. Afterwards replicas agree however they replay
 /// the log: at once, in batches, with restarts, or from a snapshot.
 #[test]

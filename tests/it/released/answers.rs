@@ -166,6 +166,24 @@ pub const RESTORE_OF_FOURTH: &[AllowedChange] = &[
     ),
 ];
 
+/// The fields that a restore also changes in the data of the fifth release.
+pub const RESTORE_OF_FIFTH: &[AllowedChange] = &[
+    // The standing vote has another place in the list. Deletions wait for seven days again.
+    (
+        AllowedDifference::To(Value::is_string),
+        &[
+            "proposals/proposals/26/passing_since",
+            "erasures/erasures/0/due_at",
+            "erasures/erasures/1/due_at",
+        ],
+    ),
+    // The second signer loses its key too.
+    (
+        AllowedDifference::To(Value::is_null),
+        &["signers/jump/joint_key", "signers/jump/public_key"],
+    ),
+];
+
 /// Returns true if a proposal with this status can get another one without anybody's action.
 fn is_on_its_way(status: &Value) -> bool {
     let moving = [

@@ -15,7 +15,6 @@ use crate::cluster::{aegis_ok, eventually};
 use crate::mirrors::files;
 use crate::running::Running;
 
-const DRAFT: &str = "d-0k6bwzgg5yp1";
 /// The approved request for which the signer has made `signer.jwt`.
 const SIGNED_REQUEST: &str = "prop_34";
 
@@ -24,8 +23,8 @@ fn parse(text: &str) -> Value {
 }
 
 /// Verifies a token with the key that the signer had in the release, and returns its claims.
-fn verified_claims(token: &str) -> Value {
-    let key = &parse(&Release::of(FOURTH).read("signer.jwk"))["keys"][0];
+fn verified_claims(release: &Release, token: &str) -> Value {
+    let key = &parse(&release.read("signer.jwk"))["keys"][0];
     let key = json!({"kty": key["kty"], "crv": key["crv"], "x": key["x"]});
     let key = PublicKey::from(serde_json::from_value::<Jwk>(key).unwrap());
     let decode = |part: &str| URL_SAFE_NO_PAD.decode(part).unwrap();
@@ -52,9 +51,11 @@ impl ReleasedCluster {
 
     /// Checks that the draft and the shared state are as they were, and can be changed.
     pub(super) fn continue_draft_and_shared_state(&self) {
-        let show = ["draft", "show", DRAFT];
+        let draft = parse(&self.release.read("draft.json"));
+        let draft = draft["id"].as_str().unwrap();
+        let show = ["draft", "show", draft];
         self.assert_same_output("draft.json", &show);
-        let edit = ["draft", "edit", DRAFT, "--old", "three", "--new", "four"];
+        let edit = ["draft", "edit", draft, "--old", "three", "--new", "four"];
         self.run_as("ben", &edit);
         assert_eq!(self.json_as("ben", &show)["text"], "Buy four benches.");
 
@@ -93,7 +94,10 @@ impl ReleasedCluster {
         for approver in ["ben", "cyd"] {
             self.run_as(approver, &["approvals", "approve", &request, "--yes"]);
         }
-        assert_eq!(verified_claims(&token(&request))["action"], action);
+        assert_eq!(
+            verified_claims(&self.release, &token(&request))["action"],
+            action
+        );
         request
     }
 
@@ -153,34 +157,38 @@ impl ReleasedCluster {
 
 #[test]
 fn released_elections_and_larger_majorities_keep_their_results() {
-    let release = Release::of(FOURTH);
-    let genesis = release.path("genesis.json");
-    for (bundle, result) in [
-        ("seats.bundle", "5 ballots make it approved, tea, coffee"),
-        (
-            "secret-seats.bundle",
-            "5 ballots make it approved, tea, milk",
-        ),
-        (
-            "threshold.bundle",
-            "3 for, 2 against, 0 abstain make it rejected",
-        ),
-    ] {
-        let bundle = release.path(bundle);
-        let verified = aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
-        assert!(verified.contains(result), "{verified}");
+    for release in Release::since(FOURTH) {
+        let genesis = release.path("genesis.json");
+        for (bundle, result) in [
+            ("seats.bundle", "5 ballots make it approved, tea, coffee"),
+            (
+                "secret-seats.bundle",
+                "5 ballots make it approved, tea, milk",
+            ),
+            (
+                "threshold.bundle",
+                "3 for, 2 against, 0 abstain make it rejected",
+            ),
+        ] {
+            let bundle = release.path(bundle);
+            let verified = aegis_ok(&["verify", "--bundle", &bundle, "--genesis", &genesis]);
+            assert!(verified.contains(result), "{verified}");
+        }
     }
 }
 
 #[test]
 fn a_released_token_is_valid_with_the_key_of_its_signer() {
-    let claims = verified_claims(&Release::of(FOURTH).read("signer.jwt"));
-    assert_eq!(claims["sub"], SIGNED_REQUEST);
+    for release in Release::since(FOURTH) {
+        let claims = verified_claims(&release, &release.read("signer.jwt"));
+        assert_eq!(claims["sub"], SIGNED_REQUEST);
+    }
 }
 
 #[test]
 fn a_released_quantum_safe_proof_is_valid_with_its_anchor() {
-    let release = Release::of(FOURTH);
-    let (bundle, anchor) = (release.path("quantum.bundle"), release.path("anchor.txt"));
-    aegis_ok(&["verify", "--bundle", &bundle, "--anchor", &anchor]);
+    for release in Release::since(FOURTH) {
+        let (bundle, anchor) = (release.path("quantum.bundle"), release.path("anchor.txt"));
+        aegis_ok(&["verify", "--bundle", &bundle, "--anchor", &anchor]);
+    }
 }

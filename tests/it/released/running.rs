@@ -13,16 +13,15 @@ use std::process::Command;
 use aegis_ledger::Level;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
-use tempfile::TempDir;
 
-use super::answers::{self, AllowedChange, RESTORE, RESTORE_OF_FOURTH, TIME};
-use super::{FOURTH, Release, THIRD};
+use super::answers::{self, AllowedChange, RESTORE, RESTORE_OF_FIFTH, RESTORE_OF_FOURTH, TIME};
+use super::{FIFTH, FOURTH, Release, THIRD};
 use crate::clocks::WrongClock;
 use crate::cluster::{Cluster, bin, eventually};
 
 /// A time after which all deadlines, schedules and orders in the data of a release have passed.
 const MUCH_LATER: SignedDuration = SignedDuration::from_hours(400 * 24);
-/// The secret vote of the third and the fourth release in which only `eve` has not voted yet.
+/// The secret vote in which only `eve` has not voted yet, from the third release on.
 const OPEN_SECRET_VOTE: &str = "prop_27";
 /// The secret of node 1 for the secret vote of the third release that has ended. That release has deleted its record.
 const DELETED_SHARE: &str = "4cbe3049ee43b6346f942a6df194fd75c81fb52f691c87fc2c5a42bad2bc7542";
@@ -41,19 +40,7 @@ pub struct ReleasedCluster {
 impl ReleasedCluster {
     /// Unpacks these files of the stopped cluster, or all if none are named.
     fn unpack(release: Release, files: &[&str], nodes: u8) -> Self {
-        let folder = TempDir::new().unwrap();
-        let status = Command::new("tar")
-            .args([
-                "--no-same-owner",
-                "-xJf",
-                &release.path("nodes.tar.xz"),
-                "-C",
-            ])
-            .arg(folder.path())
-            .args(files)
-            .status()
-            .unwrap();
-        assert!(status.success());
+        let folder = release.unpack("nodes.tar.xz", files);
         let audit = release.read("answers/audit_limit_1000.json");
         let audit: Value = serde_json::from_str(&audit).unwrap();
         let last = audit["entries"].as_array().unwrap().last().unwrap();
@@ -76,17 +63,17 @@ impl ReleasedCluster {
 
     /// Unpacks the four nodes of the newest release, without starting them.
     pub fn newest() -> Self {
-        Self::stopped(Release::of(FOURTH))
+        Self::stopped(Release::of(FIFTH))
     }
 
     /// Starts the four nodes from their data folders.
-    async fn start(release: Release) -> Self {
+    pub(super) async fn start(release: Release) -> Self {
         let mut released = Self::stopped(release);
         released.start_nodes().await;
         released
     }
 
-    async fn restart_after(&mut self, time: SignedDuration) {
+    pub(super) async fn restart_after(&mut self, time: SignedDuration) {
         self.cluster.kill_all();
         self.advance(time);
         self.start_nodes().await;
@@ -119,15 +106,16 @@ impl ReleasedCluster {
     }
 
     pub(super) fn run_as(&self, agent: &str, words: &[&str]) -> String {
+        let name = agent.rsplit('.').next().unwrap();
         let mut command = self.command(words);
         command
             .env("AEGIS_AGENT", agent)
-            .env("AEGIS_KEY_FILE", format!("keys/{agent}.pem"))
+            .env("AEGIS_KEY_FILE", format!("keys/{name}.pem"))
             .env("AEGIS_GENESIS", "genesis.json");
         output_of(&mut command)
     }
 
-    fn vote(&self, agent: &str, proposal: &str, answer: &str) {
+    pub(super) fn vote(&self, agent: &str, proposal: &str, answer: &str) {
         self.run_as(agent, &["vote", proposal, answer]);
     }
 
@@ -178,7 +166,7 @@ impl ReleasedCluster {
         self.run(&["proposals", "certificate", proposal.trim(), "--wait"]);
     }
 
-    async fn same_chain(&self) {
+    pub(super) async fn same_chain(&self) {
         eventually("every node has the same audit log", async || {
             let mut chains = BTreeSet::new();
             for id in self.cluster.ids() {
@@ -209,19 +197,24 @@ impl ReleasedCluster {
     }
 
     /// Casts the last ballot of the open secret vote, and verifies its result.
-    fn finish_secret_vote(&self) {
+    pub(super) fn finish_secret_vote(&self) {
         self.vote("eve", OPEN_SECRET_VOTE, "against");
-        self.run(&["proposals", "certificate", OPEN_SECRET_VOTE, "--wait"]);
-        self.run(&["proposals", "bundle", OPEN_SECRET_VOTE, "--out", "bundle"]);
-        let verified = self.run(&["verify", "--bundle", "bundle", "--genesis", "genesis.json"]);
-        assert!(
-            verified.contains("3 for, 2 against, 0 abstain make it approved"),
-            "{verified}"
+        self.assert_proven(
+            OPEN_SECRET_VOTE,
+            "3 for, 2 against, 0 abstain make it approved",
         );
     }
 
+    /// Waits for the certificate of a proposal, and checks that the recount of its bundle has this result.
+    pub(super) fn assert_proven(&self, proposal: &str, result: &str) {
+        self.run(&["proposals", "certificate", proposal, "--wait"]);
+        self.run(&["proposals", "bundle", proposal, "--out", proposal]);
+        let verified = self.run(&["verify", "--bundle", proposal, "--genesis", "genesis.json"]);
+        assert!(verified.contains(result), "{verified}");
+    }
+
     /// Lets a week pass, after which the order for `dan` is due, and that for `eve` is still suspended.
-    async fn carry_out_erasures(&mut self) {
+    pub(super) async fn carry_out_erasures(&mut self) {
         self.restart_after(SignedDuration::from_hours(8 * 24)).await;
         let cluster = &self.cluster;
         eventually("the texts of dan are erased", async || {
@@ -268,10 +261,10 @@ async fn nodes_with_the_data_of_a_release_give_the_same_answers() {
         let mut released = ReleasedCluster::start(release).await;
         released.caught_up().await;
         released.assert_same_answers(&[TIME]).await;
-        if released.release.is(FOURTH) {
+        if released.release.is_at_least(FOURTH) {
             released.use_features_of_the_fourth_release().await;
         }
-        if released.release.is(THIRD) || released.release.is(FOURTH) {
+        if released.release.is_at_least(THIRD) {
             released.finish_secret_vote();
         }
         released.restart_after(MUCH_LATER).await;
@@ -308,8 +301,13 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
         released.run(&["snapshot", "restore", &snapshot, "--to", "node-1/node.toml"]);
         released.cluster.start_all_with(released.clock.rule());
         released.cluster.ready().await;
-        if released.release.is(FOURTH) {
-            let changes = [RESTORE_OF_FOURTH, RESTORE, TIME];
+        if released.release.is_at_least(FOURTH) {
+            let mut changes = vec![RESTORE_OF_FOURTH, RESTORE, TIME];
+            if released.release.is(FIFTH) {
+                changes.insert(0, RESTORE_OF_FIFTH);
+                let settings = fs::read_to_string(node.join("node.toml")).unwrap();
+                assert!(settings.contains("writes_per_minute = 60000"), "{settings}");
+            }
             released.assert_same_answers(&changes).await;
             released.continue_draft_and_shared_state();
         } else {
