@@ -40,7 +40,7 @@ test: deps test-deps build-tests ## Run all tests
 
 .PHONY: test-levels
 test-levels: deps ## Run the tests of the ledger and the API at each released level
-	for level in 1 2 5 6; do AEGIS_TEST_LEVEL=$$level cargo test $(DEV) --test it; done
+	for level in 1 2 5 6 7; do AEGIS_TEST_LEVEL=$$level cargo test $(DEV) --test it; done
 
 .PHONY: drill
 drill: deps ## Show how test clusters detect dishonest agents, and a Sybil attack

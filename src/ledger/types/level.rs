@@ -112,6 +112,7 @@
 //!
 //! | | level 6 | level 7 |
 //! | --- | --- | --- |
+//! | first release | | 8fd6057 |
 //! | the audit entry for ballots | covers their leaf hashes | also covers the outcome of each ballot |
 //! | an idempotency key on ballots, or on an entry of the cluster itself | returns the stored answer | is ignored |
 //! | the entry that records a restore | always takes effect | takes effect once, and only in restored tables |
@@ -218,11 +219,13 @@ pub enum Level {
     /// Lets seats contest a vote that was cut short, takes fewer entries on the leader's word, and ends a right
     /// everywhere at once.
     Seven,
+    /// Is not released yet, and takes all new rules and formats.
+    Eight,
 }
 
 impl Level {
     /// All levels that this version knows.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::One,
         Self::Two,
         Self::Three,
@@ -230,11 +233,12 @@ impl Level {
         Self::Five,
         Self::Six,
         Self::Seven,
+        Self::Eight,
     ];
     /// The highest level that this version knows.
-    pub const LATEST: Self = Self::Seven;
+    pub const LATEST: Self = Self::Eight;
     /// The highest level to which clusters rise automatically. New clusters begin with it.
-    pub const OFFERED: Self = Self::Seven;
+    pub const OFFERED: Self = Self::Eight;
 
     /// The number that users and other nodes see.
     #[must_use]
@@ -247,6 +251,7 @@ impl Level {
             Self::Five => 5,
             Self::Six => 6,
             Self::Seven => 7,
+            Self::Eight => 8,
         }
     }
 
@@ -262,7 +267,7 @@ impl Level {
     pub const fn tally_version(self) -> u32 {
         match self {
             Self::One => 1,
-            Self::Two | Self::Three | Self::Four | Self::Five | Self::Six | Self::Seven => 2,
+            _ => 2,
         }
     }
 
@@ -286,7 +291,7 @@ impl Level {
             2 => Self::Two,
             SECRET_TALLY_VERSION => Self::Five,
             SETTINGS_TALLY_VERSION | SECRET_SETTINGS_TALLY_VERSION => Self::Six,
-            _ => Self::LATEST,
+            _ => Self::Seven,
         }
     }
 
