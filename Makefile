@@ -22,7 +22,7 @@ AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
 PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
-JAVASCRIPT := clients/js/*.js src/web/scripts tests/clients examples
+JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*.sh) tests/data/released/make tests/kubernetes/up tests/kubernetes/run
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
 UNCHECKED_SCRIPTS := scripts/dist examples/vote.sh tests/it/guide.sh tests/it/own-root.sh
@@ -94,12 +94,12 @@ reference: deps ## Write docs/reference/commands from the help texts
 	cargo test $(DEV) --lib -- --ignored write_the_command_reference
 
 .PHONY: bundles
-bundles: test-deps ## Write src/web/bundles from the scripts of the pages and the JavaScript client
-	rm -rf src/web/bundles
-	scripts/bundles src/web/bundles
+bundles: test-deps ## Write src/extensions/web/bundles from the scripts of the pages and the JavaScript client
+	rm -rf src/extensions/web/bundles
+	scripts/bundles src/extensions/web/bundles
 
 .PHONY: languages
-languages: deps ## Check the catalogues in src/language/catalogues
+languages: deps ## Check the catalogues in src/support/language/catalogues
 	cargo test -p aegis-language
 
 .PHONY: lint
@@ -116,7 +116,7 @@ lint-scripts: test-deps ## Lint Python, JavaScript and shell scripts, and check 
 	/usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON)
 	tests/clients/node_modules/.bin/eslint --config tests/clients/eslint.config.mjs $(JAVASCRIPT)
 	tests/clients/node_modules/.bin/tsc --project clients/js --noEmit
-	tests/clients/node_modules/.bin/tsc --project src/web
+	tests/clients/node_modules/.bin/tsc --project src/extensions/web
 	shellcheck $(filter-out $(UNCHECKED_SCRIPTS),$(SCRIPTS))
 
 .PHONY: chart-check

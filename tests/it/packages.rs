@@ -91,8 +91,8 @@ fn pages_contain_the_bundles_of_the_current_modules() {
     run(Command::new(project("scripts/bundles")).arg(folder.path()));
     let bundles = files(folder.path());
     assert!(
-        bundles == files(&project("src/web/bundles")),
-        "src/web/bundles were made from other modules; `make bundles` writes them anew"
+        bundles == files(&project("src/extensions/web/bundles")),
+        "src/extensions/web/bundles were made from other modules; `make bundles` writes them anew"
     );
     for (name, text) in bundles {
         assert!(text.len() < BUNDLE_BYTES_MAX, "{name}: {}", text.len());

@@ -13,7 +13,12 @@ use bytes::Bytes;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 
-const READERS: [&str; 4] = ["cli", "web", "notify", "registrar"];
+const READERS: [&str; 4] = [
+    "cli",
+    "extensions/web",
+    "extensions/notify",
+    "extensions/registrar",
+];
 /// The paths below this one are those of the API, for browsers with a read pass.
 const READ_WITH_PASS: &str = "/read";
 /// A segment whose text is filled in at run time.
@@ -164,7 +169,7 @@ fn readers_spell_no_path_of_the_api() {
         assert!(!files.is_empty(), "there is no code in src/{reader}");
         for file in files {
             let source = fs::read_to_string(&file).unwrap();
-            for number in paths.spelled_in(&source, reader == "web") {
+            for number in paths.spelled_in(&source, reader == "extensions/web") {
                 let line = source.lines().nth(number - 1).unwrap().trim();
                 spelled.push(format!("{}:{number}: {line}", file.display()));
             }

@@ -7,7 +7,7 @@ import { addMember, aegis, createSpace, invite, mailTo, site } from './site.mjs'
 
 /** Returns a message that has one line and no arguments. */
 function words(language, id) {
-  const catalogue = readFileSync(new URL(`../../../src/language/catalogues/${language}.ftl`, import.meta.url), 'utf8');
+  const catalogue = readFileSync(new URL(`../../../src/support/language/catalogues/${language}.ftl`, import.meta.url), 'utf8');
   const [, message] = catalogue.match(new RegExp(`^${id} = (.+)$`, 'm')) ?? assert.fail(`${language}.ftl lacks ${id}`);
   return message;
 }

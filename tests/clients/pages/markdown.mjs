@@ -10,7 +10,7 @@ import { browser } from './browser.mjs';
 
 const [cases, shown, alphabet] = await json(process.stdin);
 const page = await browser.newPage();
-const entry = fileURLToPath(new URL('../../../src/web/scripts/shown.js', import.meta.url));
+const entry = fileURLToPath(new URL('../../../src/extensions/web/scripts/shown.js', import.meta.url));
 const { outputFiles: [bundle] } = await build({ entryPoints: [entry], bundle: true, globalName: 'script', write: false });
 await page.addScriptTag({ content: bundle.text });
 

@@ -314,6 +314,10 @@ fn voters() -> impl Strategy<Value = Vec<Ranks>> {
 }
 
 proptest! {
+    #![proptest_config(ProptestConfig::with_failure_persistence(
+        prop::test_runner::FileFailurePersistence::Direct("tools/count/tests/regressions.txt"),
+    ))]
+
     /// Compares every number with a simple count of the single voters.
     #[test]
     fn the_counts_match_a_simple_count_of_the_single_voters(voters in voters()) {

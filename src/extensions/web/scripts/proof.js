@@ -1,0 +1,73 @@
+// Verifies the certificate of a decision in the browser.
+
+import { BaseClient } from '../../../../clients/js/base.js';
+import { Inconclusive, Invalid, Refused, Undecided } from '../../../../clients/js/errors.js';
+import { readIdentity } from './identity.js';
+import { fetchWithPass } from './pass.js';
+import { showState } from './reading.js';
+import { askForGenesis, pause } from './requests.js';
+import { differences } from './shown.js';
+
+// While a result has no certificate, the page waits for it again after this time.
+const WAIT_AGAIN_MS = 5_000;
+
+/**
+ * Returns whether the page has the seats, the winners and the tie of a certified result.
+ * @param {DOMStringMap} shown
+ * @param {Record<string, any>} result
+ */
+function showsWinners(shown, { rules = {}, winner = '', elected = [winner], tied = [] }) {
+  // The result of a cancelled vote names those who were leading.
+  if (shown.outcome !== 'approved' && shown.outcome !== 'no_consensus') {
+    return !(shown.winner || shown.elected || shown.tied);
+  }
+  const version = Number(rules.tally_version);
+  // Results name the winner from the second tally version on, and ties from the fourth. The sixth is like the second.
+  const hasSeats = shown.seats === (rules.seats ?? '1') || !(shown.elected || shown.tied);
+  const hasTie = shown.tied === tied.join(' ') || ((version < 4 || version === 6) && winner !== '');
+  return version === 1 || (shown.winner === winner && shown.elected === elected.join(' ') && hasSeats && hasTie);
+}
+
+/** @param {HTMLElement} proof */
+async function verifyShown(proof) {
+  const identity = await readIdentity();
+  const genesis = identity?.genesis ?? await (await askForGenesis()).text();
+  const client = new BaseClient(location.origin, identity?.agent, undefined, { genesis, timeoutS: 10, fetch: fetchWithPass });
+  const decision = await client.wait(proof.dataset.proof ?? '', 20);
+  // The certificate has ended the hiding of the answers, so the page can name the winners now.
+  if ('withheld' in proof.dataset && decision.result) {
+    location.reload();
+    return 'checking';
+  }
+  const { statement, document: text } = decision;
+  const { title = '', description = '' } = text ?? {};
+  const different = differences(document, /** @type {any} */ ({ document: { title, description }, terms: {} }));
+  if (statement.outcome !== proof.dataset.outcome || !showsWinners(proof.dataset, decision.result ?? {}) || different.length) {
+    return 'wrong';
+  }
+  const vote = proof.dataset.vote;
+  if (vote && !await client.isCounted(vote, decision)) {
+    return 'wrong';
+  }
+  const known = identity ? 'proven-by-own-genesis' : 'proven-by-node-genesis';
+  return `proven ${known}${vote ? ' counted' : ''}`;
+}
+
+/** @param {HTMLElement} proof */
+async function prove(proof) {
+  try {
+    showState(proof, await verifyShown(proof));
+  } catch (error) {
+    if (error instanceof Undecided || (error instanceof Refused && error.code === 'not_certified')) {
+      showState(proof, 'not-certified');
+      pause(WAIT_AGAIN_MS).then(() => prove(proof));
+    } else if (error instanceof Inconclusive) {
+      showState(proof, 'unknown-signers');
+    } else {
+      console.error(error);
+      showState(proof, error instanceof Invalid ? 'wrong' : 'unverified');
+    }
+  }
+}
+
+document.querySelectorAll('[data-proof]').forEach((proof) => prove(/** @type {HTMLElement} */ (proof)));
