@@ -21,11 +21,11 @@ AS_CLIPPY := RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-drive
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
-PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
+PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples
-SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*.sh) tests/data/released/make tests/kubernetes/up tests/kubernetes/run
+SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*/*.sh) tests/data/released/make tests/kubernetes/up tests/kubernetes/run
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
-UNCHECKED_SCRIPTS := scripts/dist examples/vote.sh tests/it/guide.sh tests/it/own-root.sh
+UNCHECKED_SCRIPTS := scripts/dist examples/vote.sh tests/it/operations/guide.sh tests/it/support/own-root.sh
 # The ports of the four demo nodes, for clients, other nodes and events.
 PORTS := 8003 8004 8006 8013 8014 8016 8023 8024 8026 8033 8034 8036
 

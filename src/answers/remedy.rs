@@ -1,6 +1,6 @@
 //! The commands that alarms and findings tell an operator to paste into a shell.
 //!
-//! A remedy names a command only through [`RemedyCommand`]. `tests/it/remedies.rs` checks this, and does not compile
+//! A remedy names a command only through [`RemedyCommand`]. `tests/it/operations/remedies.rs` checks this, and does not compile
 //! until a test pastes each variant.
 
 use std::fmt;

@@ -1,4 +1,4 @@
-// A local chain with Safe's own contracts, for tests/it/safe.rs.
+// A local chain with Safe's own contracts, for tests/it/extensions/safe.rs.
 //
 //   node chain.mjs anvil                            prints the path of the program that runs the chain
 //   node chain.mjs deploy URL THRESHOLD OWNER...    creates a Safe with 10 ether, and prints its address

@@ -1,4 +1,4 @@
-// The site that `tests/it/pages/site.rs` has started for this journey: its operator's commands, and its mails.
+// The site that `tests/it/extensions/pages/site.rs` has started for this journey: its operator's commands, and its mails.
 // Other journeys use the same site at the same time.
 
 import { execFile } from 'node:child_process';

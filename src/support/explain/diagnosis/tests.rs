@@ -1,4 +1,4 @@
-//! The findings that real nodes cannot cause in a short test. `tests/it/doctor.rs` causes the others.
+//! The findings that real nodes cannot cause in a short test. `tests/it/operations/doctor.rs` causes the others.
 
 use aegis_answers::Time;
 use aegis_answers::cluster::MemberState;

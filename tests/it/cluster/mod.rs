@@ -1,0 +1,17 @@
+//! The plain cluster: votes, failovers, metrics, backups and restores.
+
+mod backups;
+pub mod cli;
+mod crowd;
+mod events;
+mod https;
+mod leadership;
+mod logs;
+mod metrics;
+mod operations;
+mod partitions;
+mod reading;
+mod refused;
+mod repeated;
+mod replay;
+mod survival;

@@ -1,0 +1,13 @@
+//! Clusters with a committee: certificates, seats, signed commands and forks.
+
+pub mod auditors;
+mod deciders;
+mod drill;
+mod forked;
+mod orders;
+mod rulebook;
+mod seats;
+mod signers;
+mod thresholds;
+mod trial;
+pub mod witnesses;

@@ -1,0 +1,79 @@
+//! Tests the clients in `clients`: agents use them on `aegis dev`, and both languages behave the
+//! same.
+
+use std::process::Command;
+
+use crate::extensions::examples::Dev;
+use crate::support::cluster::Cluster;
+use crate::support::files::project;
+
+/// The expected output of the agents, in either language.
+const TOLD: &str = "\
+a vote by another's key: Refused bad_signature
+a node that lies: Mismatch
+decided: Drinks approved tea
+ballots: 4
+counted: true false
+a forged signature: Invalid
+another cluster: Inconclusive
+no certificate: Inconclusive
+by a later committee: approved Inconclusive
+approved by: demo-2 demo-3
+a second use: it was used before
+approved by: demo-2 demo-3
+a second use: it was used before
+refused: refused by demo-3 (Too much)
+votes for: demo-1
+";
+
+#[test]
+fn agents_in_two_languages_decide_once_despite_lost_answers() {
+    // Only the system's own Python finds the packages of the distribution.
+    for (interpreter, program) in [("/usr/bin/python3", "agents.py"), ("node", "agents.mjs")] {
+        let dev = Dev::start();
+        let output = Command::new(interpreter)
+            .arg(project("tests/clients").join(program))
+            .args([dev.text("endpoint"), dev.text("dir")])
+            .env("PYTHONDONTWRITEBYTECODE", "1")
+            .output()
+            .unwrap();
+        let [told, complaints] =
+            [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+        assert!(output.status.success(), "{program}: {told}{complaints}");
+        assert_eq!(told, TOLD, "{program}");
+    }
+}
+
+/// `EventSource` can neither send a token nor reconnect after a 503. The client can do both.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_page_follows_events_with_a_token_through_every_interruption() {
+    let mut cluster = Cluster::init(1);
+    cluster.start_with(1, |node| {
+        node.env("AEGIS__API__OPEN_READS", "false");
+    });
+    cluster.ready().await;
+    cluster.register(1, 2).await;
+    let ballot = cluster.propose(1, "To be followed").await;
+    for voter in 1..=2 {
+        let (_, cast) = cluster.post(1, "/votes", &ballot.vote(voter, "for")).await;
+        assert_eq!(cast["status"], "recorded", "{cast}");
+    }
+    let output = Command::new("node")
+        .arg(project("tests/clients/events.mjs"))
+        .args([&cluster.root(1), &cluster.token, "5"])
+        .output()
+        .unwrap();
+    let [told, complaints] =
+        [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
+    assert!(output.status.success(), "{told}{complaints}");
+    let expected = "\
+proposal_created
+vote_cast
+vote_cast
+proposal_updated
+consensus_reached
+interruptions left: 0
+without a token: Refused unauthenticated
+";
+    assert_eq!(told, expected);
+}

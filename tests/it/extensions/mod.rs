@@ -1,0 +1,34 @@
+//! Features that a plain cluster does not need, and the clients for other languages.
+
+mod advice;
+mod analyser;
+mod approval_rules;
+pub mod approvals;
+mod bench;
+mod board_elections;
+mod clients;
+mod coauthors;
+pub mod consent;
+mod draft_nodes;
+mod enrolment;
+pub mod examples;
+mod federations;
+mod forks;
+mod generated;
+pub mod mirrors;
+mod models;
+mod names;
+mod networks;
+mod notify;
+mod one_key;
+mod pages;
+mod pipelines;
+mod receipts;
+mod safe;
+pub mod seal;
+mod secret;
+mod secret_checks;
+mod secret_voters;
+mod standing;
+mod threshold_signatures;
+pub mod tools;

@@ -1,0 +1,24 @@
+//! The work of operators, and faults of disks, clocks and networks.
+
+mod autopilot;
+pub mod clocks;
+mod disasters;
+mod disk;
+pub mod doctor;
+mod emergencies;
+mod erasures;
+mod everything;
+mod exports;
+mod guide;
+mod life;
+mod observed;
+mod own_keys;
+mod proxy;
+mod recovery;
+mod remedies;
+mod restored_rules;
+mod restored_settings;
+mod restores;
+mod traces;
+mod upgrade;
+mod zones;

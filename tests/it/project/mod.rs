@@ -1,0 +1,12 @@
+//! The project's own files: its structure, manual, packages, and the promises to released versions.
+
+mod architecture;
+mod compose;
+mod demo;
+mod documentation;
+mod imports;
+pub mod monitoring;
+pub mod packages;
+mod packaging;
+mod paths;
+pub mod released;

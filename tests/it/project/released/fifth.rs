@@ -1,0 +1,191 @@
+//! Uses what is new in the data of the fifth release: meetings, departures, shared electorates, exports, deletions, a
+//! revoked SSH certificate, and the policies of the MCP proxy.
+
+use std::fs;
+use std::io::{BufRead as _, BufReader, Write as _};
+use std::process::{Command, Stdio};
+
+use jiff::SignedDuration;
+use serde_json::{Value, json};
+
+use super::running::ReleasedCluster;
+use super::{FIFTH, Release};
+use crate::support::cluster::{aegis_ok, bin, eventually};
+
+const HELD_MEETING: &str = "5303375577a380f5b26226caca370c645a334e69d206ec41b7a0591639e5dbb4";
+const CALLED_MEETING: &str = "2dffbe541b96ada0fc4e605428719993fa8ad52a28a71499e053d7aca7b234cf";
+
+fn days(count: i64) -> SignedDuration {
+    SignedDuration::from_hours(count * 24)
+}
+
+fn club_member(name: &str) -> String {
+    format!("b26f134933d51da0.{name}")
+}
+
+impl ReleasedCluster {
+    async fn status_of(&self, path: &str) -> u16 {
+        self.cluster.get(1, path).await.0.as_u16()
+    }
+
+    async fn order_is_done(&self, order: &str) {
+        eventually(&format!("{order} is carried out"), async || {
+            let (_, order) = self.cluster.get(1, &format!("/erasures/{order}")).await;
+            (order["status"] == "done").then_some(())
+        })
+        .await;
+    }
+
+    fn assert_ssh_certificate_is_revoked(&self) {
+        let key = self.run_as("ada", &["signer", "key", "jump"]);
+        assert_eq!(key, self.release.read("ssh-ca.pub"));
+        self.run_as(
+            "ada",
+            &["signer", "certificates", "jump", "--revocation-list", "krl"],
+        );
+        let query = Command::new("ssh-keygen")
+            .args(["-Qf", "krl", &self.release.path("ssh-cert.pub")])
+            .current_dir(self.cluster.data())
+            .output()
+            .unwrap();
+        assert!(
+            String::from_utf8_lossy(&query.stdout).contains("REVOKED"),
+            "{query:?}"
+        );
+    }
+
+    fn read_through_the_proxy(&self) {
+        let mut proxy = self
+            .command(&["mcp", "proxy", "--policy", "proxy.toml", "--allow-public"])
+            .current_dir(&self.release.0)
+            .env("AEGIS_AGENT", "guest")
+            .env("AEGIS_KEY_FILE", self.cluster.data().join("keys/guest.pem"))
+            .env("AEGIS_GENESIS", "genesis.json")
+            .stdin(Stdio::piped())
+            .stdout(Stdio::piped())
+            .spawn()
+            .unwrap();
+        let client = json!({"name": "test", "version": "1"});
+        let hello =
+            json!({"protocolVersion": "2025-06-18", "capabilities": {}, "clientInfo": client});
+        for mut message in [
+            json!({"id": 1, "method": "initialize", "params": hello}),
+            json!({"method": "notifications/initialized"}),
+            json!({"id": 2, "method": "tools/call", "params": {"name": "read_note", "arguments": {}}}),
+        ] {
+            message["jsonrpc"] = json!("2.0");
+            writeln!(proxy.stdin.as_ref().unwrap(), "{message}").unwrap();
+        }
+        let lines = BufReader::new(proxy.stdout.take().unwrap()).lines();
+        let mut answers = lines.map(|line| serde_json::from_str::<Value>(&line.unwrap()).unwrap());
+        let answer = answers.find(|answer| answer["id"] == 2);
+        proxy.wait().unwrap();
+        assert_eq!(answer.unwrap()["result"]["content"][0]["text"], "done");
+    }
+
+    /// Ned's proxy for Lea was accepted, and Oli's for Max only offered. So only Ned's counts.
+    fn hold_the_called_meeting(&self) {
+        let [ida, lea, max] = ["ida", "lea", "max"].map(club_member);
+        for member in [&ida, &lea, &max] {
+            self.run_as(member, &["act", "attend", CALLED_MEETING]);
+        }
+        self.run_as(&ida, &["act", "open-vote", CALLED_MEETING, "prop_47"]);
+        for (member, answer) in [(&ida, "for"), (&lea, "for"), (&max, "against")] {
+            self.vote(member, "prop_47", answer);
+        }
+        self.assert_proven("prop_47", "3 for, 1 against, 0 abstain make it approved");
+    }
+
+    async fn verify_minutes(&self) {
+        let url = self
+            .cluster
+            .url(1, &format!("/meetings/{HELD_MEETING}/bundle"));
+        let minutes = self.cluster.http.get(url).send().await.unwrap();
+        fs::write(
+            self.cluster.data().join("minutes"),
+            minutes.bytes().await.unwrap(),
+        )
+        .unwrap();
+        self.run(&[
+            "verify",
+            "--minutes",
+            "minutes",
+            "--genesis",
+            "genesis.json",
+        ]);
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn everything_that_falls_due_happens_at_the_newest_level() {
+    let mut released = ReleasedCluster::start(Release::of(FIFTH)).await;
+    released.raise_to_the_newest_level().await;
+    released.finish_secret_vote();
+    released.assert_ssh_certificate_is_revoked();
+    released.read_through_the_proxy();
+    // Pia has delegated to Kim, and was removed.
+    released.vote(&club_member("kim"), "prop_39", "against");
+    released.assert_proven("prop_39", "2 for, 1 against, 0 abstain make it approved");
+
+    let (in_attic, in_cellar) = ("/proposals/prop_53/votes", "/proposals/prop_52");
+    assert_eq!(released.status_of(in_attic).await, 200);
+    assert_eq!(released.status_of(in_cellar).await, 200);
+    released.carry_out_erasures().await;
+    released.order_is_done("erasure_3").await;
+    released.order_is_done("erasure_4").await;
+    assert_eq!(released.status_of(in_attic).await, 410);
+    assert_eq!(released.status_of(in_cellar).await, 404);
+
+    // The meeting begins 300 days after the release, and eight have passed.
+    released.restart_after(days(292)).await;
+    released.order_is_done("erasure_2").await;
+    released.hold_the_called_meeting();
+
+    // These votes share the parts of their electorates, and end after a year.
+    released.restart_after(days(70)).await;
+    released.caught_up().await;
+    released.assert_proven("prop_50", "1 for, 1 against, 0 abstain");
+    released.assert_proven("prop_51", "1 for, 0 against, 0 abstain");
+    released.verify_minutes().await;
+    released.same_chain().await;
+}
+
+#[test]
+fn released_minutes_and_exports_are_valid_offline() {
+    let release = Release::of(FIFTH);
+    let (minutes, genesis) = (release.path("minutes.json"), release.path("genesis.json"));
+    aegis_ok(&["verify", "--minutes", &minutes, "--genesis", &genesis]);
+    let folder = release.unpack("exports.tar.xz", &[]);
+    for space in ["attic", "club"] {
+        let export = format!("{}/exports/{space}", folder.path().display());
+        aegis_ok(&["verify", "--export", &export, "--genesis", &genesis]);
+    }
+}
+
+#[test]
+fn the_tools_in_a_released_policy_keep_their_digests() {
+    let release = Release::of(FIFTH);
+    let printed = Command::new(bin())
+        .args(["mcp", "proxy", "--print-policy", "--of", "ben", "--"])
+        .args(["jq", "--unbuffered", "-c", "-f", "proxy-server.jq"])
+        .current_dir(&release.0)
+        .output()
+        .unwrap();
+    let now: toml::Table = toml::from_slice(&printed.stdout).unwrap();
+    assert_eq!(
+        now,
+        release.read("proxy-printed.toml").parse().unwrap(),
+        "{printed:?}"
+    );
+}
+
+#[test]
+fn a_node_that_waits_for_its_files_keeps_its_keys() {
+    let release = Release::of(FIFTH);
+    let folder = release.unpack("nodes.tar.xz", &["c/waiting-node"]);
+    let node = format!("{}/c/waiting-node", folder.path().display());
+    assert_eq!(
+        aegis_ok(&["folder", "keys", "--dir", &node]),
+        release.read("node-keys.json")
+    );
+}
