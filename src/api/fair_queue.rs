@@ -8,7 +8,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 
 /// Limits how many tasks run at the same time. Each caller can only have a few tasks in the queue, so that nobody has
 /// to wait for all tasks of another caller.
-pub(crate) struct FairQueue {
+pub struct FairQueue {
     permits: Arc<Semaphore>,
     /// The maximum number of tasks of one caller that run or wait in the queue.
     per_caller: usize,
@@ -24,7 +24,7 @@ struct CallerTasks {
 }
 
 /// The right to run a task, until this value is dropped.
-pub(crate) struct Turn {
+pub struct Turn {
     _permit: OwnedSemaphorePermit,
     _caller_permit: OwnedSemaphorePermit,
     _queued_task: QueuedTask,
@@ -38,7 +38,7 @@ struct QueuedTask {
 
 impl FairQueue {
     /// Allows `permits` tasks at the same time, and at most `per_caller` from one caller.
-    pub(crate) fn new(permits: usize, per_caller: usize) -> Self {
+    pub fn new(permits: usize, per_caller: usize) -> Self {
         Self {
             permits: Arc::new(Semaphore::new(permits)),
             per_caller,
@@ -47,7 +47,7 @@ impl FairQueue {
     }
 
     /// Waits for the caller's turn.
-    pub(crate) async fn wait(&self, caller: Holder) -> Turn {
+    pub async fn wait(&self, caller: Holder) -> Turn {
         let caller_permits = {
             let mut callers = lock(&self.callers);
             let entry = callers

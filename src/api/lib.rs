@@ -1,7 +1,6 @@
-//! The API of a node: REST, GraphQL, events, metrics and tools for language models, on top of a [`Backend`].
+//! The API of a node: REST, events and metrics, on top of a [`Backend`].
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
-mod api_document;
 pub mod backend;
 mod checkpoint;
 mod compression;
@@ -11,12 +10,9 @@ mod edge;
 mod events;
 mod fair_queue;
 mod feed;
-mod graphql;
-mod internal_routes;
-pub mod mcp;
+pub mod front;
 pub mod metrics;
 mod page_reader;
-mod pages;
 mod problem;
 mod quorum;
 mod requests;

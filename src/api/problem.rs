@@ -8,12 +8,12 @@ use aegis_answers::Time;
 use aegis_crypto::JsonError;
 use aegis_drafting::DraftingError;
 use aegis_drafts::DraftRefusal;
+use aegis_explain::ProblemReason;
 use aegis_http::{HttpRefusal, problem_document};
 use aegis_ledger::{
     ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProposalNo, ProposalRecord, Refusal,
     RefusalKind, Refused, RequiredTier,
 };
-use aegis_web::ProblemReason;
 use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
 
@@ -29,7 +29,7 @@ pub(crate) const NOT_CERTIFIED: &str = "not_certified";
 
 /// An error that is returned to a client.
 #[derive(Debug)]
-pub(crate) struct Problem {
+pub struct Problem {
     status: StatusCode,
     code: &'static str,
     detail: Cow<'static, str>,
@@ -156,7 +156,7 @@ impl Problem {
         Self::new(StatusCode::BAD_REQUEST, "invalid_header", detail)
     }
 
-    pub(crate) fn not_found(detail: impl Into<Cow<'static, str>>) -> Self {
+    pub fn not_found(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::NOT_FOUND, "not_found", detail)
     }
 
@@ -166,11 +166,11 @@ impl Problem {
         Self::new(StatusCode::METHOD_NOT_ALLOWED, "method_not_allowed", detail)
     }
 
-    pub(crate) fn unauthenticated(detail: impl Into<Cow<'static, str>>) -> Self {
+    pub fn unauthenticated(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::UNAUTHORIZED, "unauthenticated", detail).with_challenge()
     }
 
-    pub(crate) fn forbidden(detail: impl Into<Cow<'static, str>>) -> Self {
+    pub fn forbidden(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::FORBIDDEN, "forbidden", detail)
     }
 
@@ -194,7 +194,7 @@ impl Problem {
         })
     }
 
-    pub(crate) fn internal(detail: impl Into<Cow<'static, str>>) -> Self {
+    pub fn internal(detail: impl Into<Cow<'static, str>>) -> Self {
         Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail)
     }
 
@@ -296,7 +296,7 @@ impl Problem {
 
     /// A request from this machine has a `Host` that is not this node. This could be a DNS rebinding attack on a
     /// browser.
-    pub(crate) fn foreign_host() -> Self {
+    pub fn foreign_host() -> Self {
         let detail = "the host in the request is not this node; if a proxy on this machine has that name, set it \
                       as `api.public_url`";
         Self::new(StatusCode::FORBIDDEN, "foreign_host", detail)
@@ -311,7 +311,7 @@ impl Problem {
         Self::new(StatusCode::GONE, "history_gone", detail)
     }
 
-    pub(crate) fn busy(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
+    pub fn busy(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
         Self::new(StatusCode::TOO_MANY_REQUESTS, "busy", detail)
             .retry_after(after)
             .with_reason(ProblemReason::busy())

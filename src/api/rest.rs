@@ -4,13 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_http::listener::ShutdownStages;
-use aegis_http::{
-    HttpLimits, HttpServer, LimitedResource, Protocols, RequestHandler, RequestSource,
-};
+use aegis_http::{HttpServer, Protocols, RequestHandler, RequestSource};
 use axum::extract::Request;
-use axum::middleware::{Next, from_fn};
-use axum::response::Response;
-use axum::routing::{any, post};
+use axum::routing::any;
 use axum::{Extension, Router};
 use futures::FutureExt as _;
 use http::HeaderValue;
@@ -21,25 +17,15 @@ use tower_http::cors::{AllowHeaders, AllowMethods, AllowOrigin, Any, CorsLayer};
 use crate::compression::{compress, forbid_if_unsafe};
 use crate::edge::Edge;
 use crate::events::{self, EVENTS_PATH};
-use crate::graphql::GraphqlEndpoint;
-use crate::internal_routes::InternalRoutes;
-use crate::mcp::NodeTools;
+use crate::front::Fronts;
 use crate::metrics::connection_counts;
-use crate::pages::{Pages, SESSION_PATHS, session};
-use crate::problem::Problem;
 use crate::routes;
-use crate::server::dns_rebinding::may_be_dns_rebinding;
-use crate::server::reply::problem_response;
 use crate::server::router;
 use crate::server::shortcut::VoteShortcut;
 
-/// The path of the tools for language models.
-const TOOLS_PATH: &str = "/mcp";
-const GRAPHQL_PATH: &str = "/graphql";
-
 impl Edge {
     /// Serves the API until it is stopped, and returns once all connections are closed.
-    pub async fn serve(self: Arc<Self>, listener: TcpListener) {
+    pub async fn serve(self: Arc<Self>, listener: TcpListener, fronts: Fronts) {
         let edge = Arc::clone(&self);
         let subscribe = move |Extension(stages): Extension<ShutdownStages>,
                               Extension(source): Extension<RequestSource>,
@@ -50,8 +36,7 @@ impl Edge {
         let app = app
             .clone()
             .route(EVENTS_PATH, any(subscribe))
-            .merge(self.pages(InternalRoutes(app.clone())))
-            .merge(self.other_interfaces(InternalRoutes(app)));
+            .merge(fronts(&self, app));
         let (settings, stop) = (&self.settings, self.stop.clone());
         let shortcut = VoteShortcut::new(&self, routes::table());
         let http = HttpServer {
@@ -83,75 +68,6 @@ fn handler(app: Router, shortcut: Option<VoteShortcut>) -> Box<RequestHandler> {
                 .boxed()
         }
     })
-}
-
-async fn receive(
-    limits: HttpLimits,
-    memory: LimitedResource,
-    request: Request,
-    next: Next,
-) -> Response {
-    let answered = aegis_http::receive(limits, memory, request, next).await;
-    answered.unwrap_or_else(|refusal| problem_response(&refusal.into()))
-}
-
-impl Edge {
-    /// The routes of GraphQL and of the tools for language models. Both use the operations of the REST API.
-    fn other_interfaces(&self, routes: InternalRoutes) -> Router {
-        let (limits, memory) = (self.settings.http, self.body_memory.clone());
-        let public_host: Option<Arc<str>> = self.settings.public_host().map(Arc::from);
-        let receive = from_fn(move |request: Request, next| {
-            let (memory, public_host) = (memory.clone(), public_host.clone());
-            async move {
-                let (head, body) = request.into_parts();
-                if may_be_dns_rebinding(&head, public_host.as_deref()) {
-                    return problem_response(&Problem::foreign_host());
-                }
-                receive(limits, memory, Request::from_parts(head, body), next).await
-            }
-        });
-        let graph = GraphqlEndpoint::new(routes.clone(), limits.request_timeout);
-        let tools = NodeTools::new(routes, self.stop.clone());
-        Router::new()
-            .route(
-                TOOLS_PATH,
-                any(move |request| tools.clone().answer(request)),
-            )
-            .route(
-                GRAPHQL_PATH,
-                any(move |request| graph.clone().answer(request)),
-            )
-            .layer(receive)
-    }
-}
-
-impl Edge {
-    /// The pages for browsers. They are at all paths with one or two parts that are not taken. Their scripts read the API
-    /// at `/read`, with the rights of the reader's cookie.
-    fn pages(self: &Arc<Self>, routes: InternalRoutes) -> Router {
-        let pages = Arc::new(Pages::new(Arc::clone(self), routes));
-        let session = SESSION_PATHS
-            .into_iter()
-            .fold(Router::new(), |router, path| {
-                let edge = Arc::clone(self);
-                router.route(
-                    path,
-                    post(move |request| session(Arc::clone(&edge), request)),
-                )
-            });
-        let (limits, memory) = (self.settings.http, self.body_memory.clone());
-        let receive = from_fn(move |request, next| receive(limits, memory.clone(), request, next));
-        let answer = any(move |request| Arc::clone(&pages).answer(request));
-        Router::new()
-            .route("/", answer.clone())
-            .route("/{page}", answer.clone())
-            .route("/{page}/{part}", answer.clone())
-            .route("/members/{id}/{step}", answer.clone())
-            .route("/drafts/{id}/{part}", answer.clone())
-            .route("/meetings/{id}/{part}", answer.clone())
-            .route("/read/{*path}", answer)
-            .merge(session.layer(receive))
-    }
 }
 
 /// How long a browser may cache that a page has access to the API.

@@ -3,7 +3,6 @@
 pub(crate) mod call;
 pub(crate) mod declared;
 pub(crate) mod dispatch;
-pub(crate) mod dns_rebinding;
 pub(crate) mod page;
 pub(crate) mod query;
 pub(crate) mod reply;

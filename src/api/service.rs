@@ -34,7 +34,7 @@ use http::StatusCode;
 
 pub(crate) use caller::{ApiCaller, CallerIdentity};
 pub(crate) use draft_access::{DraftCaller, DraftCredential, member_record};
-pub(crate) use read_pass::ReadPass;
+pub use read_pass::ReadPass;
 
 use crate::backend::{Backend, Consistency, LedgerView, ReadError};
 use crate::directory::Directories;

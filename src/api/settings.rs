@@ -9,9 +9,9 @@ use aegis_http::{HttpLimits, Security};
 use http::HeaderValue;
 use ipnet::IpNet;
 
-/// The maximum size of a request body with a text of [`TEXT_BYTES_MAX`](crate::service::TEXT_BYTES_MAX), in bytes. JSON
+/// The maximum size of a request body with a text of `TEXT_BYTES_MAX`, in bytes. JSON
 /// can write each byte of the text as six, like `\u003c`, and there may also be a signature and white space.
-pub(crate) const TEXT_BODY_BYTES_MAX: usize = 512 * 1024;
+pub const TEXT_BODY_BYTES_MAX: usize = 512 * 1024;
 /// The maximum size of a batch, in bytes.
 pub(crate) const BATCH_BYTES_MAX: usize = 1024 * 1024;
 
@@ -69,7 +69,7 @@ impl ApiSettings {
     }
 
     /// The host of the public URL, in lower case.
-    pub(crate) fn public_host(&self) -> Option<String> {
+    pub fn public_host(&self) -> Option<String> {
         let url: http::Uri = self.public_url.as_ref()?.parse().ok()?;
         url.host().map(str::to_lowercase)
     }

@@ -39,7 +39,6 @@ mod meetings;
 mod node;
 mod nodes;
 mod numbering;
-pub mod others;
 pub mod outbound;
 mod pause;
 mod proposals;
@@ -63,6 +62,7 @@ mod votes;
 
 pub use aegis_answers as answers;
 pub use aegis_crypto as crypto;
+pub use aegis_fetch as others;
 pub use aegis_ledger as ledger;
 pub use answer::Answer;
 pub use ballot::CheckedBallotForm;

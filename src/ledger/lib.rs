@@ -30,28 +30,30 @@
 )]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
-pub mod analysis;
 mod authority;
 pub mod count;
 mod decisions;
-mod deletions;
 mod documents;
 mod entry;
-mod federation;
 mod indexing;
-mod look;
-pub mod meetings;
 mod memory;
 mod people;
 mod reading;
 mod recount;
 mod refusals;
 mod rules;
+mod tables;
+mod types;
+
+// These modules hold the rules of optional features.
+pub mod analysis;
+mod deletions;
+mod federation;
+mod look;
+pub mod meetings;
 mod secret;
 mod signers;
-mod tables;
 mod texts;
-mod types;
 
 pub use aegis_crypto::claims::{AgentType, BallotAnswer, Rank, Step};
 pub use authority::attested::{Attested, BoundKey, UnprovenKey};

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use aegis_api::front::Fronts;
 use aegis_config::{Config, LogFormat, LogLevel};
 use aegis_files::open_files;
 use anyhow::{Context as _, Result, anyhow};
@@ -23,7 +24,7 @@ use crate::changed_files::WatchedFiles;
 pub type ReadyCallback = Box<dyn FnOnce() + Send>;
 
 /// Runs a node in this process until it fails, or until SIGINT or SIGTERM. Further signals do not interrupt its shutdown.
-pub fn serve(config: Config, ready: ReadyCallback) -> Result<()> {
+pub fn serve(config: Config, fronts: Fronts, ready: ReadyCallback) -> Result<()> {
     let logs = start_logs(&config)?;
     // Replication has the runtime `core`, which runs on this thread, for itself: client
     // requests cannot delay a heartbeat, and the steps of a write do not wake other threads.
@@ -46,7 +47,14 @@ pub fn serve(config: Config, ready: ReadyCallback) -> Result<()> {
             );
             None
         });
-    let outcome = core.block_on(run(config, ready, traces.clone(), edge.handle(), &logs));
+    let outcome = core.block_on(run(
+        config,
+        fronts,
+        ready,
+        traces.clone(),
+        edge.handle(),
+        &logs,
+    ));
     if let Some(traces) = traces {
         traces.finish();
     }
@@ -106,6 +114,7 @@ fn raise_open_files(config: &Config) {
 
 async fn run(
     config: Config,
+    fronts: Fronts,
     ready: ReadyCallback,
     traces: Option<Arc<Traces>>,
     edge: &Handle,
@@ -121,7 +130,7 @@ async fn run(
     let metrics = aegis_api::metrics::install()?;
     let peers = &config.peers;
     let mut certificates = WatchedFiles::new(&[&peers.authority, &peers.certificate, &peers.key]);
-    let mut node = start(config, metrics, traces, edge, |admission| admission).await?;
+    let mut node = start(config, fronts, metrics, traces, edge, |admission| admission).await?;
     tokio::task::spawn_blocking(ready)
         .await
         .context("the task that reports the node's start panicked")?;

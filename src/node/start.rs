@@ -6,6 +6,7 @@
 use std::sync::Arc;
 
 use aegis_answers::node::{Alarm, NodeReading};
+use aegis_api::front::Fronts;
 use aegis_api::metrics::Exporter;
 use aegis_config::Config;
 use aegis_raft::Admission;
@@ -37,6 +38,7 @@ use crate::observe::traces::Traces;
 /// leaders it accepts.
 pub async fn start(
     config: Config,
+    fronts: Fronts,
     metrics: Exporter,
     traces: Option<Arc<Traces>>,
     edge: &Handle,
@@ -75,7 +77,7 @@ pub async fn start(
         disk_encryption,
         authority: config.peers.authority.clone(),
     }));
-    let client_servers = ClientServers::start(&setup, backend.clone(), edge).await?;
+    let client_servers = ClientServers::start(&setup, backend.clone(), fronts, edge).await?;
 
     let sampled = sources(&setup, &replica, backend, alarms);
     let tasks = BackgroundTasks::start(&setup, &replica, &cluster, witnesses, sampled, edge);

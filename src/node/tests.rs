@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use aegis_api::front::NO_FRONTS;
 use aegis_api::metrics;
 use tokio::runtime::Handle;
 
@@ -19,7 +20,9 @@ async fn a_node_starts_from_a_new_folder_leads_and_stops() {
     config.peers.listen.set_port(0);
 
     let (metrics, edge) = (metrics::install().unwrap(), Handle::current());
-    let node = start(config, metrics, None, &edge, |admission| admission);
+    let node = start(config, NO_FRONTS, metrics, None, &edge, |admission| {
+        admission
+    });
     let node = node.await.unwrap();
     let leads = tokio::time::timeout(Duration::from_secs(60), node.raft().leads(true));
     leads.await.unwrap();

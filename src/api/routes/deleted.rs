@@ -1,7 +1,7 @@
 //! Tells callers about ballots that a rule of retention has deleted.
 
+use aegis_explain::ProblemReason;
 use aegis_ledger::{Archive, ProposalNo, ReadAccess, query};
-use aegis_web::ProblemReason;
 use http::{HeaderName, HeaderValue, StatusCode};
 
 use crate::problem::Problem;

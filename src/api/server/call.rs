@@ -353,7 +353,7 @@ pub(crate) fn bearer_token(headers: &HeaderMap) -> Option<&str> {
 }
 
 /// Parses a request body. Its size was limited while it was received.
-pub(crate) fn parse_json<'a, T: Deserialize<'a>>(body: &'a [u8]) -> Result<T, Problem> {
+pub fn parse_json<'a, T: Deserialize<'a>>(body: &'a [u8]) -> Result<T, Problem> {
     let limits = JsonLimits {
         depth: JSON_DEPTH_MAX,
         bytes: BATCH_BYTES_MAX,

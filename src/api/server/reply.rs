@@ -21,10 +21,10 @@ use crate::edge::Edge;
 use crate::problem::Problem;
 
 /// The result of a handler.
-pub(crate) type HandlerResult = Result<Reply, Problem>;
+pub type HandlerResult = Result<Reply, Problem>;
 
 /// A successful answer.
-pub(crate) struct Reply {
+pub struct Reply {
     pub(crate) status: StatusCode,
     /// The log index that the answer reflects. `None` stands for the node's current index.
     pub(crate) index: Option<LogIndex>,
@@ -59,7 +59,7 @@ impl Reply {
         Self::bytes("application/json", body)
     }
 
-    pub(crate) fn bytes(content_type: &'static str, body: impl Into<Bytes>) -> Self {
+    pub fn bytes(content_type: &'static str, body: impl Into<Bytes>) -> Self {
         Self {
             status: StatusCode::OK,
             index: None,
@@ -70,7 +70,7 @@ impl Reply {
     }
 
     /// An answer without a body.
-    pub(crate) fn no_content() -> Self {
+    pub fn no_content() -> Self {
         Self {
             status: StatusCode::NO_CONTENT,
             index: None,
@@ -91,7 +91,7 @@ impl Reply {
         }
     }
 
-    pub(crate) const fn status(mut self, status: StatusCode) -> Self {
+    pub const fn status(mut self, status: StatusCode) -> Self {
         self.status = status;
         self
     }
@@ -101,7 +101,7 @@ impl Reply {
         self
     }
 
-    pub(crate) fn header(mut self, name: HeaderName, value: HeaderValue) -> Self {
+    pub fn header(mut self, name: HeaderName, value: HeaderValue) -> Self {
         self.headers.push((name, value));
         self
     }
@@ -153,13 +153,18 @@ pub(crate) const X_REQUEST_ID: HeaderName = HeaderName::from_static("x-request-i
 /// The number of headers that [`Reply::into_response`] can add.
 const COMMON_HEADERS: usize = 5;
 
-/// Converts a problem to an answer, for requests that [`dispatch`](crate::server::dispatch::dispatch) does not handle.
-pub(crate) fn problem_response(problem: &Problem) -> axum::response::Response {
+/// Converts a problem to an answer, for requests that `dispatch` does not handle.
+pub fn problem_response(problem: &Problem) -> axum::response::Response {
     problem.count();
-    let reply = Reply::of_problem(problem);
-    reply
-        .into_response(CommonHeaders::default())
-        .map(axum::body::Body::new)
+    Reply::of_problem(problem).into()
+}
+
+impl From<Reply> for axum::response::Response {
+    fn from(reply: Reply) -> Self {
+        reply
+            .into_response(CommonHeaders::default())
+            .map(axum::body::Body::new)
+    }
 }
 
 /// The headers that all answers have.

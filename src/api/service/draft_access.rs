@@ -5,8 +5,8 @@
 use std::time::Duration;
 
 use aegis_drafts::Actor;
+use aegis_explain::ProblemReason;
 use aegis_ledger::{AgentId, AgentRecord, Archive, Principal, Role, SpaceId, query};
-use aegis_web::ProblemReason;
 use http::StatusCode;
 
 use super::{CallerIdentity, Service};

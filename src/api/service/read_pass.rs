@@ -15,14 +15,14 @@ const CLOCK_AHEAD_MAX: i64 = 300;
 
 /// A valid read pass.
 #[derive(Debug)]
-pub(crate) struct ReadPass {
-    pub(crate) agent: AgentId,
+pub struct ReadPass {
+    pub agent: AgentId,
     kid: Kid,
-    pub(crate) read_access: ReadAccess,
+    pub read_access: ReadAccess,
     /// The origin of the page that signed it.
-    pub(crate) origin: String,
+    pub origin: String,
     /// For how long it is still valid, in seconds.
-    pub(crate) seconds_left: i64,
+    pub seconds_left: i64,
 }
 
 impl Service {

@@ -4,8 +4,8 @@ use aegis_crypto::{Typ, jws};
 use aegis_ledger::Level;
 use serde_json::{Value, json};
 
+use crate::support::world::*;
 use crate::votes::walk;
-use crate::world::*;
 
 fn plain(n: u32) -> Value {
     json!({"name": format!("Agent {n}"), "type": "llm", "public_key": jwk(n)})

@@ -5,7 +5,7 @@ use aegis_crypto::{Digest, Typ, jws};
 use aegis_ledger::Level;
 use serde_json::{Value, json};
 
-use crate::world::*;
+use crate::support::world::*;
 
 /// A world with a rule: two of the agents 2 to 4, who are in the group `ops`, must approve. Agent 5 may override the
 /// rule.

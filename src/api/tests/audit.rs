@@ -5,9 +5,9 @@ use aegis_crypto::merkle::{leaf_hash, verify_consistency, verify_inclusion};
 use aegis_ledger::Table;
 use serde_json::{Value, json};
 
-use crate::node::TestNode;
+use crate::support::node::TestNode;
+use crate::support::world::*;
 use crate::votes::walk;
-use crate::world::*;
 
 async fn world_with_history() -> ApiWorld {
     let world = ApiWorld::with_agents(2).await;

@@ -11,7 +11,7 @@ use aegis_ledger::*;
 use serde_json::{Value, json};
 
 use crate::committee::signers;
-use crate::world::*;
+use crate::support::world::*;
 
 /// Reads a bundle, and checks that writing it again gives the same text.
 pub async fn read(world: &ApiWorld, query: &str) -> Bundle {
@@ -394,9 +394,12 @@ async fn an_interrupted_bundle_is_not_valid_json() {
     let proposal = world.propose().await;
     world.approve(&proposal, 1).await;
     world.certify(1);
-    let path = format!("{}/proposals/{proposal}/bundle", crate::client::BASE);
+    let path = format!(
+        "{}/proposals/{proposal}/bundle",
+        crate::support::client::BASE
+    );
     let request = format!("GET {path} HTTP/1.1\r\nhost: aegis\r\nconnection: close\r\n\r\n");
-    let answer = crate::client::raw(world.address, request.as_bytes()).await;
+    let answer = crate::support::client::raw(world.address, request.as_bytes()).await;
     // Both the JSON text and the chunked encoding are incomplete.
     assert!(!answer.contains("\"evidence\""), "{answer}");
     assert!(!answer.ends_with("0\r\n\r\n"), "{answer}");

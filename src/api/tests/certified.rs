@@ -3,16 +3,16 @@
 use std::pin::pin;
 use std::time::{Duration, Instant};
 
-use aegis_crypto::{Certificate, Digest, SeatNo};
+use aegis_crypto::{Certificate, SeatNo};
 use aegis_ledger::{
-    Command, Entry, INCLUSION_GRACE_MS, Level, OmittedBallot, Ordered, Principal, ProposalNo,
-    Receipt, Statement, Status, Step,
+    Command, Entry, INCLUSION_GRACE_MS, OmittedBallot, Ordered, Principal, ProposalNo, Receipt,
+    Statement, Status, Step,
 };
 use serde_json::json;
 use tokio::time::timeout;
 
 use crate::bundle::{read as read_bundle, verify as recompute_bundle};
-use crate::world::*;
+use crate::support::world::*;
 
 const DSSE: &str = "application/vnd.dsse.envelope.v1+json";
 
@@ -210,20 +210,6 @@ async fn a_decision_is_not_executed_before_its_certificate() {
     assert!(!detail.contains("  "), "{detail}");
     world.certify(1);
     world.take(&proposal, Step::Execute).await.ok(200);
-}
-
-/// A world in which `a1` asks `a2` for the approval `prop_1`.
-pub async fn with_an_approval() -> ApiWorld {
-    let world = ApiWorld::with_committee(4, 2).await;
-    world.at_least(Level::Two);
-    let mut document = json!({
-        "type": "approval", "title": "Deploy", "description": "", "electorate": ["a2"], "quorum": "1/1",
-        "content": {"requester": "a1", "run_sha256": Digest::of("drawn"), "action": {}},
-    });
-    document["signature"] = world.sign_proposal(1, &document, "ask").into();
-    let answer = world.post("/approvals").json(&document).send().await;
-    answer.ok(201);
-    world
 }
 
 /// A node believes its own ledger, not the leader's answer: a dishonest leader could make clients carry out an action

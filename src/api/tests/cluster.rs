@@ -8,8 +8,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
-use crate::node::{SNAPSHOT, member};
-use crate::world::*;
+use crate::support::node::{SNAPSHOT, member};
+use crate::support::world::*;
 
 /// Creates an error for a test.
 type MakeError<E> = fn() -> E;

@@ -11,8 +11,8 @@ use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use serde_json::{Value, json};
 
+use crate::support::world::*;
 use crate::votes::walk;
-use crate::world::*;
 
 #[tokio::test]
 async fn the_committee_is_shown_with_keys_and_quorum() {

@@ -5,9 +5,9 @@ use std::io::Read as _;
 use flate2::read::GzDecoder;
 use serde_json::json;
 
-use crate::client::{ServerReply, TestRequest};
-use crate::events::SseReader;
-use crate::world::*;
+use crate::support::client::{ServerReply, TestRequest};
+use crate::support::events::SseReader;
+use crate::support::world::*;
 
 async fn gzip(request: TestRequest) -> ServerReply {
     request
@@ -55,8 +55,8 @@ async fn a_long_list_is_compressed_only_on_request() {
         ("same-site", false),
         ("cross-site", false),
     ] {
-        let page = gzip(world.get("//").header("sec-fetch-site", site)).await;
-        assert_eq!(is_compressed(&page), expected, "{site}");
+        let list = gzip(list().header("sec-fetch-site", site)).await;
+        assert_eq!(is_compressed(&list), expected, "{site}");
     }
 }
 

@@ -8,9 +8,9 @@ use http::{Method, StatusCode};
 use serde_json::{Value, json};
 use tokio::time::timeout;
 
-use crate::client::{BASE, ServerReply, TestRequest};
 use crate::schema::Schemas;
-use crate::world::*;
+use crate::support::client::{BASE, ServerReply, TestRequest};
+use crate::support::world::*;
 
 /// How long to wait for an answer. A node delays the answers to some requests, and streams of events never end.
 const MOMENT: Duration = Duration::from_millis(200);

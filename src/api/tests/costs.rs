@@ -6,9 +6,9 @@ use std::sync::atomic::Ordering;
 use aegis_ledger::*;
 use serde_json::json;
 
-use crate::events::SseReader;
-use crate::spaces::BoardClient;
-use crate::world::*;
+use crate::support::board::BoardClient;
+use crate::support::events::SseReader;
+use crate::support::world::*;
 
 /// All spaces share the audit log, and everybody can verify its hashes.
 const OF_ALL_SPACES: [&str; 2] = ["/audit", "/audit/verify"];
@@ -126,7 +126,7 @@ async fn costs(other_spaces: u32) -> BTreeMap<String, u64> {
     let document = world.read("//openapi.json").await;
     let routes = document["paths"].as_object().unwrap().iter();
     let reads = routes.filter(|(_, methods)| methods.get("get").is_some());
-    for route in reads.filter_map(|(path, _)| path.strip_prefix(crate::client::BASE)) {
+    for route in reads.filter_map(|(path, _)| path.strip_prefix(crate::support::client::BASE)) {
         let subjects = match route.split('/').nth(1).unwrap() {
             "events" => continue,
             "proposals" | "approvals" => vec![&*decided, &*open],

@@ -10,8 +10,8 @@ use aegis_testkit::samples::played;
 use aegis_testkit::scene::{AUTHOR, STRANGER, Scene};
 use serde_json::{Value, json};
 
-use crate::node::TestNodeState;
-use crate::world::*;
+use crate::support::node::TestNodeState;
+use crate::support::world::*;
 
 async fn export(world: &ApiWorld, agent: &AgentId) -> Vec<Value> {
     drop(rustls::crypto::aws_lc_rs::default_provider().install_default());

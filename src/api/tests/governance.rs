@@ -3,7 +3,7 @@
 use aegis_ledger::*;
 use serde_json::{Value, json};
 
-use crate::world::*;
+use crate::support::world::*;
 
 #[tokio::test]
 async fn the_default_policies_are_listed_with_all_rules() {

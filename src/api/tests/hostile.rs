@@ -5,7 +5,7 @@ use aegis_crypto::claims::VoteClaims;
 use serde_json::{Value, json};
 
 use crate::statements::{b64, kid, signed};
-use crate::world::*;
+use crate::support::world::*;
 
 /// A vote that must be refused.
 struct InvalidBody {

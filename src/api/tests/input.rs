@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::client::raw;
-use crate::world::*;
+use crate::support::client::raw;
+use crate::support::world::*;
 
 const TAKES_JSON: [&str; 13] = [
     "/votes",
@@ -231,7 +231,7 @@ async fn unknown_routes_and_methods_are_refused() {
     ] {
         for method in ["PUT", "PATCH", "OPTIONS", "NONSENSE"] {
             let method = http::Method::from_bytes(method.as_bytes()).unwrap();
-            let reply = crate::client::TestRequest::new(world.address, method, path)
+            let reply = crate::support::client::TestRequest::new(world.address, method, path)
                 .send()
                 .await;
             reply.problem(405, "method_not_allowed");
@@ -242,9 +242,10 @@ async fn unknown_routes_and_methods_are_refused() {
     }
     // HEAD is GET without the body.
     let get = world.get("/genesis").send().await;
-    let head = crate::client::TestRequest::new(world.address, http::Method::HEAD, "/genesis")
-        .send()
-        .await;
+    let head =
+        crate::support::client::TestRequest::new(world.address, http::Method::HEAD, "/genesis")
+            .send()
+            .await;
     assert_eq!((head.status.as_u16(), head.body.len()), (200, 0));
     assert_eq!(head.header("content-length"), get.body.len().to_string());
 }

@@ -14,8 +14,8 @@ use tokio::io::{AsyncReadExt as _, AsyncWriteExt as _};
 use tokio::net::{TcpSocket, TcpStream};
 use tokio::task::JoinHandle;
 
-use crate::client::{TestRequest, raw, read_all};
-use crate::world::*;
+use crate::support::client::{TestRequest, raw, read_all};
+use crate::support::world::*;
 
 const SHORT: Duration = Duration::from_millis(300);
 /// A timeout that is much longer than the limits in these tests, but much shorter than their defaults.

@@ -11,8 +11,8 @@ use aegis_testkit::room::*;
 use aegis_verify::{BundleFile, Checks, ProvenMinutes};
 use serde_json::{Value, json};
 
-use crate::node::{TestNode, TestNodeState};
-use crate::world::*;
+use crate::support::node::{TestNode, TestNodeState};
+use crate::support::world::*;
 
 async fn serving(room: &Room) -> ApiWorld {
     let World {

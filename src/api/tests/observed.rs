@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 
 use serde_json::{Value, json};
 
-use crate::world::*;
+use crate::support::world::*;
 
 /// A log in memory.
 #[derive(Clone, Default)]

@@ -6,9 +6,9 @@ use aegis_ledger::*;
 use http::Method;
 use serde_json::{Value, json};
 
-use crate::client::{ServerReply, TestRequest};
 use crate::statements::{b64, kid, signed};
-use crate::world::*;
+use crate::support::client::{ServerReply, TestRequest};
+use crate::support::world::*;
 
 /// A world with a committee of four, the attested voters a1 and a2, the attested oracle a3, and the agent a4 without an
 /// attestation.

@@ -5,8 +5,8 @@ use http::Method;
 use serde_json::json;
 use tokio::net::TcpListener;
 
-use crate::client::TestRequest;
-use crate::world::*;
+use crate::support::client::TestRequest;
+use crate::support::world::*;
 
 #[tokio::test]
 async fn api1_agents_cannot_change_proposals_of_others() {

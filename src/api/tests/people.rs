@@ -3,8 +3,8 @@
 use aegis_ledger::Level;
 use serde_json::{Value, json};
 
-use crate::spaces::BoardClient;
-use crate::world::*;
+use crate::support::board::BoardClient;
+use crate::support::world::*;
 
 async fn read(board: &BoardClient, path: &str) -> Value {
     let request = board.world.get(path).token(&board.members[0].1);

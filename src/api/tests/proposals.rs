@@ -8,10 +8,10 @@ use aegis_crypto::claims::{CommandClaims, OrderClaims};
 use aegis_ledger::{Level, Ordered, Step, Terms};
 use serde_json::{Value, json};
 
-use crate::client::ServerReply;
 use crate::statements::b64;
+use crate::support::client::ServerReply;
+use crate::support::world::*;
 use crate::votes::walk;
-use crate::world::*;
 
 #[tokio::test]
 async fn a_proposal_is_submitted_and_read() {

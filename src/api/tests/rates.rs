@@ -6,8 +6,8 @@ use std::sync::atomic::Ordering;
 use aegis_api::RateLimits;
 use serde_json::json;
 
-use crate::client::ServerReply;
-use crate::world::*;
+use crate::support::client::ServerReply;
+use crate::support::world::*;
 
 /// Creates a node with three agents, which trusts the header `X-Forwarded-For`.
 async fn limited(set: impl FnOnce(&mut RateLimits)) -> ApiWorld {

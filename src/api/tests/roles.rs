@@ -5,8 +5,8 @@ use aegis_ledger::Level;
 use http::Method;
 use serde_json::{Value, json};
 
-use crate::client::{BASE, TestRequest};
-use crate::world::*;
+use crate::support::client::{BASE, TestRequest};
+use crate::support::world::*;
 
 /// Issues a token with a role.
 async fn bearer(world: &ApiWorld, role: &str) -> String {

@@ -4,8 +4,8 @@ use aegis_crypto::Digest;
 use aegis_ledger::Level;
 use serde_json::{Value, json};
 
-use crate::spaces::BoardClient;
-use crate::world::*;
+use crate::support::board::BoardClient;
+use crate::support::world::*;
 
 async fn vote_because(world: &ApiWorld, n: u32, proposal: &str, reason: &str) {
     let mut claims = world.vote(n, proposal, "for").await;

@@ -4,7 +4,7 @@
 use aegis_ledger::Level;
 use serde_json::{Value, json};
 
-use crate::world::*;
+use crate::support::world::*;
 
 /// A client may serialize its JSON again before it repeats a request.
 #[tokio::test]

@@ -11,7 +11,7 @@ use ed25519_dalek::{Signature, SigningKey, Verifier as _};
 use serde_json::{Value, json};
 use sha2::Digest as _;
 
-use crate::world::*;
+use crate::support::world::*;
 
 pub fn b64(text: impl AsRef<[u8]>) -> String {
     URL_SAFE_NO_PAD.encode(text)

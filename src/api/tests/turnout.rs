@@ -3,7 +3,7 @@
 use aegis_ledger::Level;
 use serde_json::{Value, json};
 
-use crate::world::*;
+use crate::support::world::*;
 
 /// Reads all pages of a list, one item at a time.
 async fn items(world: &ApiWorld, path: &str, name: &str) -> Vec<Value> {

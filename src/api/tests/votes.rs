@@ -10,7 +10,7 @@ use futures::StreamExt as _;
 use futures::stream::FuturesUnordered;
 use serde_json::{Value, json};
 
-use crate::world::*;
+use crate::support::world::*;
 
 #[tokio::test]
 async fn a_repeated_vote_gets_the_same_answer() {

@@ -79,7 +79,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &McpArgs) -> Result<(),
             draft: args.may_draft,
         },
         trust,
-        tool_request: aegis_api::mcp::tool_request,
+        tool_request: aegis_fronts::mcp::tool_request,
         explain: |error| Failure::from(error).to_string(),
         session: ModelSession::default(),
     };

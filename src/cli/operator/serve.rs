@@ -102,7 +102,12 @@ pub(crate) fn run(context: &mut Context<'_>, args: &ServeArgs) -> Result<(), Fai
     if args.wait && !args.config.exists() && !block_on(wait_for_files(context, args))? {
         return Ok(());
     }
-    aegis_node::serve(load_config(&args.config)?, Box::new(|| {})).map_err(Failure::failed)
+    aegis_node::serve(
+        load_config(&args.config)?,
+        aegis_fronts::routes,
+        Box::new(|| {}),
+    )
+    .map_err(Failure::failed)
 }
 
 #[cfg(test)]

@@ -82,7 +82,8 @@ fn serve(
     std::thread::scope(|scope| {
         let server = scope.spawn(|| {
             let ready = move || ready.send(()).expect("the other end waits below");
-            let served = aegis_node::serve(config, Box::new(ready)).map_err(Failure::failed);
+            let served = aegis_node::serve(config, aegis_fronts::routes, Box::new(ready))
+                .map_err(Failure::failed);
             stop.cancel();
             served
         });

@@ -19,12 +19,11 @@ use aegis_client::ClientError;
 use aegis_client::proposing::document_of;
 use aegis_client::{CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, encryption, home};
 use aegis_crypto::SecretKey;
+use aegis_explain::ProblemReason;
 use aegis_files::secret;
 use aegis_language::Language;
 use aegis_ledger::{Act, AgentId, Ordered};
-use aegis_web::{
-    ApiError, BrowserRequest, FormRefusal, HtmlPage, LogoFile, ProblemReason, SignedForm,
-};
+use aegis_web::{ApiError, BrowserRequest, FormRefusal, HtmlPage, LogoFile, SignedForm};
 use axum::Router;
 use axum::body::{Body, to_bytes};
 use axum::extract::{Request, State};

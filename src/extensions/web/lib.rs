@@ -24,7 +24,6 @@ mod shell;
 mod spreadsheet;
 mod words;
 
-pub use aegis_explain::ProblemReason;
 pub use api::{Api, ApiError, RecountVerdict};
 pub use look::LogoFile;
 pub use page::HtmlPage;

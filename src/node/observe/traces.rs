@@ -14,8 +14,8 @@ use std::ops::Range;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, SystemTime};
 
-use aegis_client::others::client_of_others;
 use aegis_crypto::Digest;
+use aegis_fetch::client_of_others;
 use aegis_ledger::Command;
 use anyhow::{Context as _, Result};
 use async_trait::async_trait;

@@ -5,6 +5,7 @@ use std::num::NonZeroU32;
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_api::front::Fronts;
 use aegis_api::{ApiSettings, Backend, Edge, EventLimits, RateLimits};
 use aegis_config::{Config, PageOrigin};
 use aegis_http::{HttpLimits, Security};
@@ -32,6 +33,7 @@ impl ClientServers {
     pub(crate) async fn start(
         setup: &NodeSetup,
         backend: Arc<dyn Backend>,
+        fronts: Fronts,
         runtime: &Handle,
     ) -> Result<Self> {
         let (config, exporter) = (Arc::clone(&setup.config), setup.metrics.clone());
@@ -51,7 +53,7 @@ impl ClientServers {
             let edge = Edge::new(backend, settings, render, stop.clone())
                 .context("cannot serve clients")?;
             Ok(Self {
-                api: tokio::spawn(Arc::clone(&edge).serve(api)),
+                api: tokio::spawn(Arc::clone(&edge).serve(api, fronts)),
                 events: tokio::spawn(edge.serve_events(events)),
                 stop,
             })

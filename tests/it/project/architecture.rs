@@ -1,374 +1,93 @@
-//! Checks that the layers of the architecture are respected: compares the crates in each manifest with those that the
-//! crate may use.
+//! Checks the rules of ADR 2 for the dependencies of crates.
 //!
 //! Two more checks support these tests. The compiler refuses a `use` of a crate that the manifest does not name. And
 //! clippy's `disallowed-types` keeps clocks and hash maps out of the pure crates.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
+use std::path::Path;
 use std::process::Command;
 
 use serde_json::Value;
 
-/// The workspace crates that each crate may use, with the root package last. The test fails for a crate that is not in
-/// this list.
-const LAYERS: &[(&str, &[&str])] = &[
-    ("aegis-crypto", &[]),
-    ("aegis-ledger", &["aegis-crypto"]),
-    ("aegis-answers", &["aegis-crypto", "aegis-ledger"]),
-    (
-        "aegis-advice",
-        &["aegis-answers", "aegis-crypto", "aegis-ledger"],
-    ),
-    (
-        "aegis-client",
-        &[
-            "aegis-answers",
-            "aegis-crypto",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-ledger",
-            "aegis-verify",
-        ],
-    ),
-    ("aegis-pbft", &["aegis-crypto"]),
-    ("aegis-sim", &["aegis-crypto", "aegis-ledger", "aegis-pbft"]),
-    ("aegis-testkit", &["aegis-crypto", "aegis-ledger"]),
-    ("aegis-gossip", &["aegis-crypto"]),
-    ("aegis-drafts", &["aegis-crypto", "aegis-ledger"]),
-    (
-        "aegis-drafting",
-        &[
-            "aegis-crypto",
-            "aegis-drafts",
-            "aegis-files",
-            "aegis-ledger",
-        ],
-    ),
-    ("aegis-storage", &["aegis-crypto", "aegis-ledger"]),
-    ("aegis-peers", &["aegis-crypto"]),
-    (
-        "aegis-committee",
-        &[
-            "aegis-crypto",
-            "aegis-ledger",
-            "aegis-pbft",
-            "aegis-peers",
-            "aegis-storage",
-        ],
-    ),
-    (
-        "aegis-raft",
-        &[
-            "aegis-crypto",
-            "aegis-ledger",
-            "aegis-peers",
-            "aegis-storage",
-        ],
-    ),
-    ("base2histogram", &[]),
-    ("aegis-mcp", &[]),
-    ("aegis-http", &["aegis-answers", "aegis-ledger"]),
-    (
-        "aegis-api",
-        &[
-            "aegis-advice",
-            "aegis-answers",
-            "aegis-crypto",
-            "aegis-drafting",
-            "aegis-drafts",
-            "aegis-http",
-            "aegis-language",
-            "aegis-ledger",
-            "aegis-mcp",
-            "aegis-web",
-        ],
-    ),
-    ("aegis-config", &["aegis-crypto", "aegis-ledger"]),
-    (
-        "aegis-verify",
-        &["aegis-answers", "aegis-crypto", "aegis-ledger"],
-    ),
-    (
-        "aegis-language",
-        &["aegis-answers", "aegis-crypto", "aegis-ledger"],
-    ),
-    (
-        "aegis-explain",
-        &[
-            "aegis-answers",
-            "aegis-crypto",
-            "aegis-language",
-            "aegis-ledger",
-            "aegis-verify",
-        ],
-    ),
-    (
-        "aegis-web",
-        &[
-            "aegis-answers",
-            "aegis-crypto",
-            "aegis-explain",
-            "aegis-language",
-            "aegis-ledger",
-            "aegis-spreadsheets",
-        ],
-    ),
-    ("aegis-files", &["aegis-crypto"]),
-    ("aegis-spreadsheets", &[]),
-    ("aegis-probes", &[]),
-    ("aegis-elections", &["aegis-ledger", "aegis-spreadsheets"]),
-    (
-        "aegis-mailing",
-        &[
-            "aegis-crypto",
-            "aegis-files",
-            "aegis-language",
-            "aegis-ledger",
-        ],
-    ),
-    (
-        "aegis-notify",
-        &[
-            "aegis-answers",
-            "aegis-client",
-            "aegis-crypto",
-            "aegis-config",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-language",
-            "aegis-ledger",
-            "aegis-mailing",
-            "aegis-probes",
-        ],
-    ),
-    (
-        "aegis-registrar",
-        &[
-            "aegis-answers",
-            "aegis-client",
-            "aegis-crypto",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-http",
-            "aegis-language",
-            "aegis-ledger",
-            "aegis-mailing",
-            "aegis-probes",
-            "aegis-spreadsheets",
-        ],
-    ),
-    (
-        "aegis-mirror",
-        &[
-            "aegis-answers",
-            "aegis-client",
-            "aegis-crypto",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-gossip",
-            "aegis-http",
-            "aegis-language",
-            "aegis-ledger",
-            "aegis-probes",
-            "aegis-verify",
-            "aegis-web",
-        ],
-    ),
-    (
-        "aegis-gate",
-        &[
-            "aegis-answers",
-            "aegis-client",
-            "aegis-crypto",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-ledger",
-        ],
-    ),
-    (
-        "aegis-agent",
-        &[
-            "aegis-answers",
-            "aegis-client",
-            "aegis-crypto",
-            "aegis-explain",
-            "aegis-gate",
-            "aegis-language",
-            "aegis-ledger",
-            "aegis-mcp",
-        ],
-    ),
-    (
-        "aegis-proxy",
-        &[
-            "aegis-answers",
-            "aegis-client",
-            "aegis-crypto",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-gate",
-            "aegis-http",
-            "aegis-ledger",
-            "aegis-mcp",
-        ],
-    ),
-    (
-        "aegis-relay",
-        &[
-            "aegis-answers",
-            "aegis-client",
-            "aegis-crypto",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-ledger",
-            "aegis-probes",
-            "aegis-registrar",
-        ],
-    ),
-    (
-        "aegis-bench",
-        &[
-            "aegis-answers",
-            "aegis-client",
-            "aegis-crypto",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-ledger",
-            "aegis-probes",
-            "aegis-relay",
-            "aegis-verify",
-        ],
-    ),
-    (
-        "aegis-node",
-        &[
-            "aegis-answers",
-            "aegis-api",
-            "aegis-client",
-            "aegis-committee",
-            "aegis-config",
-            "aegis-crypto",
-            "aegis-drafting",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-http",
-            "aegis-ledger",
-            "aegis-pbft",
-            "aegis-peers",
-            "aegis-probes",
-            "aegis-raft",
-            "aegis-storage",
-            "aegis-verify",
-        ],
-    ),
-    (
-        "aegis-cli",
-        &[
-            "aegis-advice",
-            "aegis-agent",
-            "aegis-bench",
-            "aegis-gate",
-            "aegis-proxy",
-            "aegis-relay",
-            "aegis-answers",
-            "aegis-api",
-            "aegis-client",
-            "aegis-config",
-            "aegis-crypto",
-            "aegis-elections",
-            "aegis-explain",
-            "aegis-files",
-            "aegis-gossip",
-            "aegis-http",
-            "aegis-language",
-            "aegis-ledger",
-            "aegis-mailing",
-            "aegis-mcp",
-            "aegis-mirror",
-            "aegis-node",
-            "aegis-notify",
-            "aegis-pbft",
-            "aegis-probes",
-            "aegis-registrar",
-            "aegis-verify",
-            "aegis-web",
-        ],
-    ),
-    (
-        "aegis-simulation",
-        &[
-            "aegis-api",
-            "aegis-cli",
-            "aegis-client",
-            "aegis-committee",
-            "aegis-config",
-            "aegis-crypto",
-            "aegis-files",
-            "aegis-ledger",
-            "aegis-node",
-            "aegis-pbft",
-            "aegis-peers",
-            "aegis-raft",
-            "aegis-sim",
-            "aegis-storage",
-            "aegis-testkit",
-            "aegis-verify",
-        ],
-    ),
-    ("aegis", &["aegis-cli"]),
+/// The crates of the core and of `src/support`, from the bottom up. Each may use only those in earlier rows.
+const ORDER: [&str; 9] = [
+    "crypto probes base2histogram",
+    "ledger pbft peers files",
+    "storage answers config",
+    "verify language http fetch",
+    "explain",
+    "api raft committee client",
+    "node",
+    "cli",
+    "aegis",
 ];
+/// These crates replicate the log. No other crate but `node` may use them, so the API and the libraries need no RocksDB.
+const REPLICATION: [&str; 4] = ["storage", "peers", "raft", "committee"];
+/// `api` and `node` may use these extensions.
+const BUILT_IN: [&str; 3] = ["drafts", "drafting", "advice"];
 
-/// All outside crates that the pure crates may use. None of them reads a clock, opens a file or a socket, logs, or runs
-/// a task by itself. Only `crypto` uses `getrandom`, to create keys.
-const PURE: &[(&str, &[&str])] = &[
+/// The pure crates, each with all that it may use. None of these libraries reads a clock, opens a file or a socket, logs,
+/// or runs a task by itself. Only `crypto` uses `getrandom`, to create keys.
+const PURE: [(&str, &str); 6] = [
     (
-        "aegis-crypto",
-        &[
-            "aws-lc-rs",
-            "base64",
-            "blake3",
-            "curve25519-dalek",
-            "ed25519",
-            "ed25519-dalek",
-            "frost-core",
-            "frost-ed25519",
-            "getrandom",
-            "hex",
-            "k256",
-            "num-bigint",
-            "serde",
-            "serde_json",
-            "sha2",
-            "sha3",
-            "subtle",
-            "thiserror",
-            "zeroize",
-        ],
+        "crypto",
+        "aws-lc-rs base64 blake3 curve25519-dalek ed25519 ed25519-dalek frost-core frost-ed25519 getrandom hex k256 \
+         num-bigint serde serde_json sha2 sha3 subtle thiserror zeroize",
     ),
     (
-        "aegis-ledger",
-        &[
-            "base64",
-            "jiff",
-            "num-bigint",
-            "num-integer",
-            "postcard",
-            "serde",
-            "serde_json",
-            "thiserror",
-        ],
+        "ledger",
+        "aegis-crypto base64 jiff num-bigint num-integer postcard serde serde_json thiserror",
     ),
-    ("aegis-pbft", &["postcard", "serde", "thiserror"]),
-    ("aegis-gossip", &["serde"]),
-    ("aegis-drafts", &["postcard", "serde", "thiserror"]),
-    ("aegis-advice", &["serde", "serde_json"]),
+    ("pbft", "aegis-crypto postcard serde thiserror"),
+    ("gossip", "aegis-crypto serde"),
+    (
+        "drafts",
+        "aegis-crypto aegis-ledger postcard serde thiserror",
+    ),
+    (
+        "advice",
+        "aegis-answers aegis-crypto aegis-ledger serde serde_json",
+    ),
 ];
 
 /// Crates that only one other crate may use, so replacing them changes only one layer.
-const SOLE_USERS: &[(&str, &str)] = &[("rocksdb", "aegis-storage"), ("openraft", "aegis-raft")];
+const SOLE_USERS: [(&str, &str); 2] = [("rocksdb", "storage"), ("openraft", "raft")];
 
-/// The dependencies that each workspace member compiles into its library, by crate.
-type Manifests = BTreeMap<String, BTreeSet<String>>;
+pub struct Member {
+    /// The name of the package, without `aegis-`.
+    pub name: String,
+    pub folder: String,
+    dependencies: BTreeSet<String>,
+    dev_dependencies: BTreeSet<String>,
+}
+
+impl Member {
+    fn is_in(&self, group: &str) -> bool {
+        self.folder.starts_with(&format!("src/{group}/"))
+    }
+
+    fn row(&self) -> usize {
+        let row = ORDER
+            .iter()
+            .position(|row| row.split(' ').any(|name| name == self.name));
+        row.unwrap_or_else(|| panic!("add {} to ORDER", self.name))
+    }
+
+    fn may_use(&self, other: &Self) -> bool {
+        let (user, used) = (self.name.as_str(), other.name.as_str());
+        if self.is_in("testing") || other.is_in("testing") {
+            self.is_in("testing")
+        } else if REPLICATION.contains(&used) && !REPLICATION.contains(&user) {
+            user == "node"
+        } else if self.is_in("extensions") {
+            used != "node" && (used != "api" || user == "fronts")
+        } else if other.is_in("extensions") {
+            user == "cli" || ["api", "node"].contains(&user) && BUILT_IN.contains(&used)
+        } else {
+            other.row() < self.row() && (user, used) != ("node", "client")
+        }
+    }
+}
 
 fn cargo(arguments: &[&str]) -> String {
     let output = Command::new(env!("CARGO"))
@@ -383,92 +102,102 @@ fn cargo(arguments: &[&str]) -> String {
     String::from_utf8(output.stdout).expect("cargo writes UTF-8")
 }
 
-/// Reads one kind of dependencies of every workspace member: `None` means normal ones, and otherwise `dev` or
-/// `build`.
-fn manifests(kinds: &[Option<&str>]) -> Manifests {
-    let metadata = cargo(&[
-        "metadata",
-        "--format-version",
-        "1",
-        "--no-deps",
-        "--offline",
-    ]);
-    let metadata: Value = serde_json::from_str(&metadata).expect("cargo metadata is JSON");
-    let packages = metadata["packages"].as_array().expect("a list of packages");
-    packages
+pub fn members() -> Vec<Member> {
+    let metadata = cargo(&["metadata", "--format-version=1", "--no-deps", "--offline"]);
+    let metadata: Value = serde_json::from_str(&metadata).unwrap();
+    let text = |value: &Value| value.as_str().unwrap().to_owned();
+    let member = |package: &Value| {
+        let names = |is_dev| {
+            let all = package["dependencies"].as_array().unwrap().iter();
+            let of_kind = all.filter(|it| (it["kind"] == "dev") == is_dev);
+            of_kind.map(|it| text(&it["name"])).collect()
+        };
+        let manifest = Path::new(package["manifest_path"].as_str().unwrap());
+        let manifest = manifest
+            .strip_prefix(text(&metadata["workspace_root"]))
+            .unwrap();
+        Member {
+            name: text(&package["name"]).replace("aegis-", ""),
+            folder: manifest.parent().unwrap().display().to_string(),
+            dependencies: names(false),
+            dev_dependencies: names(true),
+        }
+    };
+    metadata["packages"]
+        .as_array()
+        .unwrap()
         .iter()
-        .map(|package| {
-            let dependencies = package["dependencies"].as_array().expect("a list");
-            let named = dependencies
-                .iter()
-                .filter(|dependency| kinds.contains(&dependency["kind"].as_str()))
-                .map(|dependency| text(&dependency["name"]))
-                .collect();
-            (text(&package["name"]), named)
-        })
+        .map(member)
         .collect()
 }
 
-fn text(value: &Value) -> String {
-    value.as_str().expect("a string").to_owned()
-}
-
-fn set(names: &[&str]) -> BTreeSet<String> {
-    names.iter().map(|&name| name.to_owned()).collect()
-}
-
-fn is_ours(name: &str) -> bool {
-    name == "aegis" || name.starts_with("aegis-")
+fn named<'m>(members: &'m [Member], name: &str) -> &'m Member {
+    members.iter().find(|member| member.name == name).unwrap()
 }
 
 #[test]
 fn crates_name_only_the_layers_below_them() {
-    let layers: BTreeMap<_, _> = LAYERS
-        .iter()
-        .map(|&(name, below)| (name.to_owned(), set(below)))
-        .collect();
-    let members = manifests(&[None, Some("build")]);
-    assert_eq!(
-        members.keys().collect::<Vec<_>>(),
-        layers.keys().collect::<Vec<_>>(),
-        "LAYERS does not have the same crates as the workspace"
-    );
-    for (name, dependencies) in &members {
-        let ours: BTreeSet<_> = dependencies
+    let members = members();
+    for user in &members {
+        for used in user
+            .dependencies
             .iter()
-            .filter(|name| is_ours(name))
-            .cloned()
-            .collect();
-        let above: Vec<_> = ours.difference(&layers[name]).collect();
-        assert!(above.is_empty(), "{name} may not depend on {above:?}");
+            .filter_map(|it| it.strip_prefix("aegis-"))
+        {
+            assert!(
+                user.may_use(named(&members, used)),
+                "{} may not depend on {used}",
+                user.name
+            );
+        }
     }
 }
 
 #[test]
-fn pure_crates_have_no_dependencies_with_side_effects() {
-    let members = manifests(&[None, Some("build")]);
-    for &(name, allowed) in PURE {
-        let foreign: BTreeSet<_> = members[name]
-            .iter()
-            .filter(|name| !is_ours(name))
-            .cloned()
-            .collect();
-        let extra: Vec<_> = foreign.difference(&set(allowed)).cloned().collect();
+fn planted_dependencies_are_refused() {
+    let members = members();
+    for (user, used) in [
+        ("api", "web"),
+        ("api", "raft"),
+        ("api", "storage"),
+        ("node", "fronts"),
+        ("node", "client"),
+        ("peers", "ledger"),
+        ("verify", "http"),
+        ("client", "drafts"),
+        ("explain", "web"),
+        ("mirror", "node"),
+        ("web", "api"),
+        ("cli", "testkit"),
+    ] {
         assert!(
-            extra.is_empty(),
-            "{name} is pure and may not depend on {extra:?}"
+            !named(&members, user).may_use(named(&members, used)),
+            "{user}, {used}"
         );
     }
 }
 
 #[test]
+fn pure_crates_have_no_dependencies_with_side_effects() {
+    let members = members();
+    for (name, allowed) in PURE {
+        for used in &named(&members, name).dependencies {
+            assert!(
+                allowed.split(' ').any(|it| it == used),
+                "{name} is pure and may not depend on {used}"
+            );
+        }
+    }
+}
+
+#[test]
 fn each_engine_has_one_dependent_crate() {
-    let members = manifests(&[None, Some("build"), Some("dev")]);
-    for &(engine, user) in SOLE_USERS {
+    let members = members();
+    for (engine, user) in SOLE_USERS {
         let users: Vec<_> = members
             .iter()
-            .filter(|(_, dependencies)| dependencies.contains(engine))
-            .map(|(name, _)| name.as_str())
+            .filter(|it| it.dependencies.contains(engine) || it.dev_dependencies.contains(engine))
+            .map(|it| it.name.as_str())
             .collect();
         assert_eq!(users, [user], "{engine} has other users than {user}");
     }

@@ -9,8 +9,8 @@ use aegis_drafts::limits::DRAFTS_PER_OWNER_MAX;
 use aegis_drafts::{
     Crdt, DraftId, DraftRefusal, DraftState, DraftText, SuggestionStatus, Texts, draft,
 };
+use aegis_explain::ProblemReason;
 use aegis_ledger::{AgentId, Archive};
-use aegis_web::ProblemReason;
 use http::StatusCode;
 
 use super::access::{

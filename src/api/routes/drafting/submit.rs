@@ -11,11 +11,11 @@ use aegis_crypto::claims::ProposalClaims;
 use aegis_crypto::{Digest, Jws, Typ};
 use aegis_drafting::{ObjectKey, Objects};
 use aegis_drafts::{DraftChange, DraftId, DraftRefusal, DraftRole, Version};
+use aegis_explain::ProblemReason;
 use aegis_ledger::{
     Answer, Archive, LogIndex, Principal, ProposalNo, ProposalRecord, Receipt, Record as _,
     Refusal, RequestRecord, STATEMENT_BYTES_MAX, key,
 };
-use aegis_web::ProblemReason;
 use serde_json::{Map, Value};
 use zeroize::Zeroizing;
 

@@ -6,8 +6,8 @@ use aegis_answers::comments::{
 };
 use aegis_drafting::{ObjectKey, Objects};
 use aegis_drafts::{CommentView, Crdt, Delta, DraftState, NoteId, Thread, Writer};
+use aegis_explain::ProblemReason;
 use aegis_ledger::{AgentId, Archive, Principal, ProposalNo, Refusal, SpaceId, Status, query};
-use aegis_web::ProblemReason;
 use http::StatusCode;
 
 use super::access::{caller, drafting, read_objects, writing_caller};

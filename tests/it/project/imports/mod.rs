@@ -15,14 +15,11 @@ mod modules;
 mod planted;
 
 use std::fs;
-use std::path::{Path, PathBuf};
 
 use self::circles::circles;
 use self::modules::{CrateModules, Import};
-
-fn project(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
-}
+use super::architecture::{Member, members};
+use crate::support::files::project;
 
 /// Returns the imports of the library whose `lib.rs` is in `folder`.
 fn imports(folder: &str) -> Vec<Import> {
@@ -32,13 +29,12 @@ fn imports(folder: &str) -> Vec<Import> {
 
 #[test]
 fn files_do_not_import_each_other_in_a_circle() {
-    let manifest = fs::read_to_string(project("Cargo.toml")).unwrap();
-    let manifest: toml::Table = manifest.parse().unwrap();
-    let members = manifest["workspace"]["members"].as_array().unwrap();
-    let members = members.iter().map(|member| member.as_str().unwrap());
+    let members = members()
+        .into_iter()
+        .filter(|member| member.name != "aegis");
     let (mut count, mut report) = (0, String::new());
-    for folder in members {
-        let imports = imports(folder);
+    for Member { folder, .. } in members {
+        let imports = imports(&folder);
         count += imports.len();
         for circle in circles(&imports) {
             report += &format!("\n{folder}: {circle}");

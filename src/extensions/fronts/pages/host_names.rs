@@ -3,20 +3,18 @@
 
 use std::net::Ipv4Addr;
 
+use aegis_api::front::{Problem, Reply};
+use aegis_api::{Consistency, Edge};
 use aegis_ledger::{SpaceRecord, query};
 use http::header::LOCATION;
 use http::request::Parts;
 use http::{HeaderValue, StatusCode, Uri};
 
-use crate::backend::Consistency;
-use crate::edge::Edge;
-use crate::problem::Problem;
-use crate::server::dns_rebinding::host_of;
-use crate::server::reply::Reply;
+use crate::dns_rebinding::host_of;
 
 /// Returns the redirect for a request to a space's host name, and `None` for all other requests.
 pub(super) async fn redirect(edge: &Edge, head: &Parts) -> Result<Option<Reply>, Problem> {
-    let public_host = edge.settings.public_host();
+    let public_host = edge.settings().public_host();
     // A name with a final dot is the same host, but another address for a browser's keys.
     let host = host_of(head).map(|host| host.trim_end_matches('.').to_owned());
     let is_name = |host: &String| host.contains('.') && host.parse::<Ipv4Addr>().is_err();
@@ -24,13 +22,13 @@ pub(super) async fn redirect(edge: &Edge, head: &Parts) -> Result<Option<Reply>,
         return Ok(None);
     };
     // A node that cannot read its tables renders only the page that says so.
-    let Ok(view) = edge.service.backend.view(Consistency::Stale).await else {
+    let Ok(view) = edge.backend().view(Consistency::Stale).await else {
         return Ok(None);
     };
     let Some(space) = query::space_of_host(&*view.archive, &host)? else {
         return Ok(None);
     };
-    let Some(public_url) = &edge.settings.public_url else {
+    let Some(public_url) = &edge.settings().public_url else {
         let detail = "this host name leads nowhere until the operator sets `api.public_url`";
         return Err(Problem::not_found(detail));
     };

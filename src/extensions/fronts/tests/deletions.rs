@@ -4,10 +4,10 @@ use aegis_crypto::Digest;
 use aegis_ledger::{Command, Entry, Level, Principal};
 use serde_json::{Value, json};
 
-use crate::events::SseReader;
 use crate::pages::{cookie, page};
-use crate::spaces::BoardClient;
-use crate::world::*;
+use crate::support::board::BoardClient;
+use crate::support::events::SseReader;
+use crate::support::world::*;
 
 /// Returns a space whose members have approved `prop_1`.
 async fn board() -> BoardClient {
@@ -38,7 +38,7 @@ async fn read_all(board: &BoardClient) -> Vec<(String, u16, String)> {
     let document = world.read("//openapi.json").await;
     let routes = document["paths"].as_object().unwrap().iter();
     let reads = routes.filter(|(_, methods)| methods.get("get").is_some());
-    for route in reads.filter_map(|(path, _)| path.strip_prefix(crate::client::BASE)) {
+    for route in reads.filter_map(|(path, _)| path.strip_prefix(crate::support::client::BASE)) {
         let subject = match route.split('/').nth(1).unwrap() {
             "events" | "cluster" => continue,
             "proposals" | "approvals" => "prop_1",

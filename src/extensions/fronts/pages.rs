@@ -8,6 +8,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::{Raw, Target};
+use aegis_api::Edge;
+use aegis_api::front::{PageReader, Problem, Reply, TEXT_BODY_BYTES_MAX, problem_response};
 use aegis_http::body::BodyRule;
 use aegis_http::{Holder, RequestSource, body};
 use aegis_language::Language;
@@ -23,13 +25,7 @@ use http::request::Parts;
 use http::{HeaderName, HeaderValue, Method, StatusCode, Uri};
 use http_body_util::BodyExt as _;
 
-use crate::edge::Edge;
 use crate::internal_routes::InternalRoutes;
-use crate::page_reader::PageReader;
-use crate::problem::Problem;
-use crate::server::dispatch::{RouteTarget, dispatch};
-use crate::server::reply::{CommonHeaders, Reply, problem_response};
-use crate::settings::TEXT_BODY_BYTES_MAX;
 use progress::ProgressPages;
 pub(crate) use session::PATHS as SESSION_PATHS;
 
@@ -120,7 +116,7 @@ impl Pages {
         let mut page = aegis_web::respond(&api, asked).await;
         // The page's reads have brought this node up to date, so it may know only now that the reader has left.
         if let Some(pass) = &pass {
-            match self.edge.service.is_revoked(pass).await {
+            match self.edge.is_revoked(pass).await {
                 Ok(false) => {}
                 Ok(true) => {
                     api.head.extensions.remove::<PageReader>();
@@ -140,10 +136,10 @@ impl Pages {
     async fn receive_form(&self, head: &Parts, body: Body) -> Result<String, Problem> {
         let source = head.extensions.get::<RequestSource>();
         let holder = source.map_or(Holder::Node, |source| Holder::at(source.client));
-        let share = self.edge.body_memory.empty_share(vec![holder]);
+        let share = self.edge.body_memory().empty_share(vec![holder]);
         let (rule, timeout) = (
             BodyRule::Form(TEXT_BODY_BYTES_MAX),
-            self.edge.settings.http.body_timeout,
+            self.edge.settings().http.body_timeout,
         );
         let received = body::read(rule, head, body, timeout, share).await?;
         Ok(String::from_utf8_lossy(&received.bytes).into_owned())
@@ -155,13 +151,7 @@ impl Pages {
             return problem_response(&Problem::not_found("there is no such page"));
         };
         let request = Request::from_parts(head, Body::empty());
-        dispatch(
-            Arc::clone(&self.edge),
-            RouteTarget::Nothing,
-            request,
-            source,
-        )
-        .await
+        self.edge.no_route(request, source).await
     }
 }
 
@@ -229,7 +219,7 @@ fn reply_of(page: HtmlPage) -> Reply {
 }
 
 fn respond(reply: Reply) -> Response {
-    with_page_headers(reply.into_response(CommonHeaders::default()).map(Body::new))
+    with_page_headers(reply.into())
 }
 
 /// Adds the headers that all answers for pages have.

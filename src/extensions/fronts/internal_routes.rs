@@ -1,8 +1,10 @@
 //! Internal requests to a node's own routes, for callers that came through GraphQL, MCP or a web page. They have the caller's token
 //! and limits, and are logged like other requests.
 
+use aegis_answers::BASE;
+use aegis_api::front::PageReader;
+use aegis_explain::ProblemReason;
 use aegis_http::RequestSource;
-use aegis_web::ProblemReason;
 use axum::Router;
 use axum::body::{Body, Bytes};
 use http::header::{AUTHORIZATION, CONTENT_TYPE};
@@ -12,9 +14,6 @@ use http_body_util::{BodyExt as _, Limited};
 use serde::Deserialize as _;
 use serde_json::Value;
 use tower::ServiceExt as _;
-
-use crate::page_reader::PageReader;
-use crate::server::route::BASES;
 
 /// The maximum length of an answer, in bytes.
 const ANSWER_BYTES_MAX: usize = 4 * 1024 * 1024;
@@ -76,7 +75,7 @@ impl InternalRoutes {
         path: &str,
         body: Body,
     ) -> Result<Response<Body>, OperationError> {
-        let uri = format!("{}{path}", BASES[0]).parse();
+        let uri = format!("{}{path}", BASE).parse();
         let mut request = Request::new(body);
         *request.uri_mut() =
             uri.map_err(|_| OperationError::new("the arguments do not form a valid path"))?;

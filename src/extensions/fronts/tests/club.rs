@@ -8,7 +8,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
 use crate::pages::{cookie, sign_in, words, words_in};
-use crate::world::*;
+use crate::support::world::*;
 
 #[track_caller]
 fn assert_says(shown: &str, expected: &str) {

@@ -17,8 +17,8 @@ use tokio::net::TcpListener;
 use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
-use crate::client::{ServerReply, TestRequest};
-use crate::node::TestNode;
+use crate::support::client::{ServerReply, TestRequest};
+use crate::support::node::TestNode;
 
 pub const ADMIN: &str = "the administrator's token";
 
@@ -86,7 +86,7 @@ impl ApiWorld {
             node,
             address: listener.local_addr().unwrap(),
             events: events.local_addr().unwrap(),
-            served: tokio::spawn(Arc::clone(&edge).serve(listener)),
+            served: tokio::spawn(Arc::clone(&edge).serve(listener, crate::FRONTS)),
             served_events: tokio::spawn(edge.serve_events(events)),
             stop,
         }
@@ -399,4 +399,18 @@ pub async fn contradicting(
             },
         )
     })
+}
+
+/// A world in which `a1` asks `a2` for the approval `prop_1`.
+pub async fn with_an_approval() -> ApiWorld {
+    let world = ApiWorld::with_committee(4, 2).await;
+    world.at_least(Level::Two);
+    let mut document = json!({
+        "type": "approval", "title": "Deploy", "description": "", "electorate": ["a2"], "quorum": "1/1",
+        "content": {"requester": "a1", "run_sha256": Digest::of("drawn"), "action": {}},
+    });
+    document["signature"] = world.sign_proposal(1, &document, "ask").into();
+    let answer = world.post("/approvals").json(&document).send().await;
+    answer.ok(201);
+    world
 }

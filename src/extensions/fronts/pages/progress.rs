@@ -8,6 +8,7 @@ use std::net::{IpAddr, Ipv4Addr};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use aegis_api::front::PageReader;
 use aegis_crypto::Digest;
 use aegis_http::RequestSource;
 use aegis_language::Language;
@@ -17,7 +18,6 @@ use http::request::Parts;
 use tokio::sync::watch;
 
 use super::{OwnRoutes, Pages, language_of};
-use crate::page_reader::PageReader;
 
 /// A page gets an answer after this time, even without a change.
 const WAIT_MAX: Duration = Duration::from_secs(25);
@@ -57,7 +57,7 @@ impl ProgressPages {
             Some(Ok((version, _))) => version != seen,
             Some(Err(_)) => true,
         };
-        let stopping = pages.edge.stop.cancelled();
+        let stopping = pages.edge.stop_token().cancelled();
         tokio::select! {
             _ = tokio::time::timeout(WAIT_MAX, renderings.wait_for(is_new)) => {}
             () = stopping => {}
@@ -111,10 +111,7 @@ impl ProgressPages {
         let (all, edge) = (Arc::clone(&self.0), Arc::clone(&pages.edge));
         tokio::spawn(async move {
             let (changes, interval) = match id.parse() {
-                Ok(no) => (
-                    edge.service.changes.notifier_for(&edge.service, no),
-                    REREAD_INTERVAL,
-                ),
+                Ok(no) => (edge.changes_of(no), REREAD_INTERVAL),
                 Err(_) => (Arc::default(), MEETING_INTERVAL),
             };
             loop {
@@ -127,13 +124,13 @@ impl ProgressPages {
                     tokio::select! {
                         () = change => continue,
                         () = tokio::time::sleep(interval) => continue,
-                        () = edge.stop.cancelled() => {}
+                        () = edge.stop_token().cancelled() => {}
                         () = sender.closed() => {}
                     }
                 }
                 let mut followed = all.lock().unwrap_or_else(PoisonError::into_inner);
                 // Somebody may have subscribed in the meantime.
-                if has_failed || edge.stop.is_cancelled() || sender.receiver_count() == 0 {
+                if has_failed || edge.stop_token().is_cancelled() || sender.receiver_count() == 0 {
                     followed.remove(&audience);
                     return;
                 }

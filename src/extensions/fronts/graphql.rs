@@ -12,6 +12,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
+use aegis_api::front::FairQueue;
 use aegis_http::{Holder, RequestSource};
 use async_graphql::dynamic::Schema;
 use async_graphql::{Error, ErrorExtensions as _, Request, Response as Answer, ServerError};
@@ -25,7 +26,6 @@ use serde_json::Value;
 use tokio::sync::Semaphore;
 use tokio::time::timeout;
 
-use crate::fair_queue::FairQueue;
 use crate::internal_routes::{InternalRoutes, OperationError, parse};
 use budget::QueryBudget;
 

@@ -1,4 +1,5 @@
 //! HTTP helpers that work with any server, not only with nodes.
+#![cfg_attr(test, allow(clippy::unwrap_used))]
 
 use std::error::Error;
 use std::net::IpAddr;

@@ -8,10 +8,9 @@ use aegis_ledger::{Act, BallotAnswer, Command, Entry, Level, Ordered, Principal,
 use futures::future::join_all;
 use serde_json::{Value, json};
 
-use crate::certified::with_an_approval;
-use crate::client::ServerReply;
-use crate::spaces::BoardClient;
-use crate::world::*;
+use crate::support::board::BoardClient;
+use crate::support::client::ServerReply;
+use crate::support::world::*;
 
 const ORIGIN: &str = "https://board.example";
 /// The heading of a page that the reader may not see.
@@ -347,4 +346,39 @@ async fn a_result_says_what_was_erased() {
     let shown = words(&world, &path, "").await;
     assert!(shown.contains("Against The reason was erased."), "{shown}");
     assert!(shown.contains("No proof The text that was"), "{shown}");
+}
+
+#[tokio::test]
+async fn a_page_is_compressed_unless_another_site_asks_for_it() {
+    let world = ApiWorld::with_agents(1).await;
+    for (site, expected) in [
+        ("none", true),
+        ("same-origin", true),
+        ("same-site", false),
+        ("cross-site", false),
+    ] {
+        let request = world.get("//").header("accept-encoding", "gzip");
+        let page = request.header("sec-fetch-site", site).send().await;
+        assert_eq!(page.status, 200);
+        assert_eq!(
+            page.headers.contains_key("content-encoding"),
+            expected,
+            "{site}"
+        );
+    }
+}
+
+#[tokio::test]
+async fn a_path_that_is_no_page_is_refused_like_an_unknown_route() {
+    let world = ApiWorld::new().await;
+    for path in [
+        "//api",
+        "//api/v1",
+        "//votes",
+        "//debug",
+        "//admin",
+        "//docs/nothing.html",
+    ] {
+        world.get(path).send().await.problem(404, "not_found");
+    }
 }

@@ -3,11 +3,10 @@
 
 use std::collections::BTreeMap;
 
+use aegis_answers::BASE;
+use aegis_api::openapi;
 use form_urlencoded::byte_serialize;
 use serde_json::Value;
-
-use crate::routes::openapi;
-use crate::server::route::BASES;
 
 const COMPONENTS: &str = "#/components/schemas/";
 
@@ -48,7 +47,7 @@ impl ApiDocument {
     pub(crate) fn operations(&self) -> impl Iterator<Item = DocumentedOperation<'_>> {
         let paths = self.0["paths"].as_object().into_iter().flatten();
         paths.flat_map(|(path, methods)| {
-            let path = path.strip_prefix(BASES[0]);
+            let path = path.strip_prefix(BASE);
             let methods = methods.as_object().into_iter().flatten();
             methods.filter_map(move |(method, operation)| {
                 DocumentedOperation::read(path?, method, operation)

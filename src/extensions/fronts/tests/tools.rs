@@ -2,8 +2,8 @@
 
 use serde_json::json;
 
-use crate::client::ServerReply;
-use crate::world::*;
+use crate::support::client::ServerReply;
+use crate::support::world::*;
 
 async fn initialize(world: &ApiWorld, accept: Option<&str>) -> ServerReply {
     let client = json!({"name": "client", "version": "1"});

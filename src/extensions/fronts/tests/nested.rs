@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
-use crate::world::*;
+use crate::support::world::*;
 
 /// A node must answer any text of 64 KB within this time, even while the machine runs other tests.
 const PATIENCE: Duration = Duration::from_secs(5);

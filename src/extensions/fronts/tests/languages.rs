@@ -7,8 +7,8 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::json;
 
-use crate::client::ServerReply;
-use crate::world::*;
+use crate::support::client::ServerReply;
+use crate::support::world::*;
 
 async fn get_in(world: &ApiWorld, language: &str, path: &str) -> ServerReply {
     let request = world.get(&format!("/{path}"));

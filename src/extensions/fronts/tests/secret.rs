@@ -11,7 +11,7 @@ use aegis_crypto::{Committee, Digest, SeatNo, Signatures, Typ, jws};
 use aegis_ledger::*;
 use serde_json::{Value, json};
 
-use crate::world::*;
+use crate::support::world::*;
 
 const SEATS: u32 = 4;
 const VOTERS: u32 = 5;

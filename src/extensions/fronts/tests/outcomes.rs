@@ -4,8 +4,8 @@ use aegis_ledger::{Command, Entry, Level, Principal, Step};
 use serde_json::{Value, json};
 
 use crate::pages::page;
-use crate::spaces::BoardClient;
-use crate::world::*;
+use crate::support::board::BoardClient;
+use crate::support::world::*;
 
 const DAY_MS: u64 = 86_400_000;
 

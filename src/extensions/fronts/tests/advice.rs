@@ -3,8 +3,8 @@
 use aegis_ledger::{Act, Category, Command, Entry, Level, Ordered, Policy, Principal, Step, acts};
 use serde_json::{Value, json};
 
-use crate::spaces::BoardClient;
-use crate::world::*;
+use crate::support::board::BoardClient;
+use crate::support::world::*;
 
 const DAY_MS: u64 = 86_400_000;
 

@@ -9,10 +9,10 @@ use aegis_ledger::Level;
 use http::Method;
 use serde_json::{Value, json};
 
-use crate::client::{BASE, ServerReply, TestRequest};
 use crate::pages::cookie;
-use crate::spaces::BoardClient;
-use crate::world::*;
+use crate::support::board::BoardClient;
+use crate::support::client::{BASE, ServerReply, TestRequest};
+use crate::support::world::*;
 
 const ORIGIN: &str = "https://board.example";
 
@@ -258,7 +258,7 @@ async fn a_draft_pass_can_do_nothing_else_and_a_read_pass_only_reads() {
         };
         let path = path.replace("{id}", id).replace("{name}", "n");
         let body = if method == "POST" {
-            crate::world::document(json!({}))
+            crate::support::world::document(json!({}))
         } else {
             Value::Null
         };
@@ -270,7 +270,7 @@ async fn a_draft_pass_can_do_nothing_else_and_a_read_pass_only_reads() {
             "{method} {path}"
         );
     }
-    let unsigned = json!({"version": "0", "proposal": crate::world::document(json!({}))});
+    let unsigned = json!({"version": "0", "proposal": crate::support::world::document(json!({}))});
     holder
         .post(&format!("{draft}/submit"), unsigned)
         .await

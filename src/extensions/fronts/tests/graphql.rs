@@ -5,7 +5,7 @@ use std::time::{Duration, Instant};
 use aegis_ledger::{BallotAnswer, Level};
 use serde_json::{Value, json};
 
-use crate::world::*;
+use crate::support::world::*;
 
 /// A world with this many agents, whose public URL has the host name in the requests of these tests.
 async fn named_world(agents: u32) -> ApiWorld {

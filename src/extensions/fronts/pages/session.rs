@@ -3,17 +3,14 @@
 use std::net::IpAddr;
 use std::sync::Arc;
 
+use aegis_api::Edge;
+use aegis_api::front::{HandlerResult, Problem, ReadPass, Reply, parse_json};
 use http::header::{COOKIE, ORIGIN, SET_COOKIE};
 use http::request::Parts;
 use http::{HeaderValue, Uri};
 use serde::Deserialize;
 
-use crate::edge::Edge;
-use crate::problem::Problem;
-use crate::server::call::parse_json;
-use crate::server::dns_rebinding::host_of;
-use crate::server::reply::{HandlerResult, Reply};
-use crate::service::ReadPass;
+use crate::dns_rebinding::host_of;
 
 const SIGN_IN: &str = "/sign-in";
 /// The paths that set and delete the cookie.
@@ -35,7 +32,7 @@ pub(super) async fn answer(edge: &Arc<Edge>, head: &Parts, body: &[u8]) -> Handl
     let origin = origin.and_then(|origin| origin.to_str().ok());
     let cookies = if head.uri.path() == SIGN_IN {
         let request: SignInRequest<'_> = parse_json(body)?;
-        let pass = edge.service.check_read_pass(&request.pass).await?;
+        let pass = edge.check_read_pass(&request.pass).await?;
         if origin != Some(pass.origin.as_str()) {
             return Err(Problem::forbidden(
                 "the read pass was signed by a page at another address",
@@ -82,7 +79,7 @@ fn is_from_page_without_https(head: &Parts) -> bool {
 /// The read pass in the cookie of a request. An invalid one counts as none: the page then asks its reader to sign in.
 pub(super) async fn read_pass(edge: &Arc<Edge>, head: &Parts) -> Option<ReadPass> {
     let pass = pass_in_cookie(head)?;
-    edge.service.check_read_pass(pass).await.ok()
+    edge.check_read_pass(pass).await.ok()
 }
 
 fn pass_in_cookie(head: &Parts) -> Option<&str> {
