@@ -100,10 +100,24 @@ impl Space {
     ) -> Result<Self, ArchiveError> {
         let title = query::look(archive, Some(&space.id))?.title;
         let deletion = query::space_deletion(archive, &space.id)?;
-        let ballots_today = space.ballots_on_day_of(now);
-        let policies = space.policies.into_iter();
         Ok(Self {
             deletion: deletion.map(|(no, order)| Erasure::new(no, &order)),
+            ..Self::new(space, title, open_proposals, now)
+        })
+    }
+
+    /// Describes a space at the time `now`, and leaves `deletion` empty.
+    #[must_use]
+    pub fn new(
+        space: SpaceRecord,
+        title: Option<String>,
+        open_proposals: u32,
+        now: LedgerTime,
+    ) -> Self {
+        let ballots_today = space.ballots_on_day_of(now);
+        let policies = space.policies.into_iter();
+        Self {
+            deletion: None,
             space: space.name,
             title,
             id: space.id,
@@ -122,7 +136,7 @@ impl Space {
             policies: policies
                 .map(|(category, name)| (category.into(), name))
                 .collect(),
-        })
+        }
     }
 }
 

@@ -329,6 +329,12 @@ impl OpenVote {
         self.vote.is_none() && !is_approval
     }
 
+    /// Returns true if the vote [awaits the agent](Self::awaits_agent), and the agent has no delegate.
+    #[must_use]
+    pub fn depends_on_agent(&self) -> bool {
+        self.awaits_agent() && self.delegate.is_none()
+    }
+
     /// An open vote, as a reader sees it who does not take part.
     #[must_use]
     pub const fn without_reader(proposal: Proposal) -> Self {

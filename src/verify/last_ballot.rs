@@ -9,6 +9,18 @@ use aegis_ledger::{AgentId, BallotFault, CheckedBallot, Statement};
 use crate::bundle::BundleReader;
 use crate::fault::{CheckFault, same};
 
+/// Returns the last ballot of one voter.
+///
+/// # Errors
+/// It fails in the same cases as [`last_ballots`].
+pub fn last_ballot(
+    bundle: impl Read + Seek + 'static,
+    statement: &Statement,
+    voter: &AgentId,
+) -> Result<Option<CheckedBallot>, CheckFault> {
+    Ok(last_ballots(bundle, statement, |it| it == voter)?.remove(voter))
+}
+
 /// Returns the last ballot of each wanted voter. `statement` must be the one that the verification of this bundle has proven.
 ///
 /// # Errors

@@ -78,7 +78,7 @@ pub use fork::{ForkConflict, ForkFault, ForkProof, ForkSigners, ProvenFork, Sign
 pub use fork_file::verify_fork;
 pub use in_order::ReceiverStopped;
 pub use issued::Pin;
-pub use last_ballot::last_ballots;
+pub use last_ballot::{last_ballot, last_ballots};
 pub use minutes::ProvenMinutes;
 pub use minutes_fault::MinutesFault;
 pub use recount::{BundleFile, ProvenBundle};

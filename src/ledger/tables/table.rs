@@ -265,8 +265,8 @@ impl Table {
     /// Returns true if all released versions know the table. A snapshot contains newer tables only if they have
     /// records, so older nodes can load snapshots without such records.
     #[must_use]
-    pub fn is_in_all_versions(self) -> bool {
-        self.level() == Level::One
+    pub const fn is_in_all_versions(self) -> bool {
+        matches!(self.level(), Level::One)
     }
 
     /// The byte that identifies the table on disk.
