@@ -16,7 +16,8 @@ from verify_signed import (
 )  # fmt: skip
 
 GRACE_MS = 2_000
-DEPARTURES_TALLY_VERSION = 9
+# A round with departures has a tally version of its own, and follows the rules of the one that it replaces.
+REPLACED_VERSIONS = {6: 2, 7: 4, 9: 8}
 FOR_REVIEW = {"always_the_same", "shared_justification", "lockstep"}
 VOTE = {
     "aud": str, "sub": str, "proposal": str, "digest": str, "round": Written, "confidence": str,
@@ -47,7 +48,7 @@ APPROVAL = {
 class Round:
     """A round that is counted again."""
 
-    tally_versions: tuple[int, ...] = (1, 2, 4, 8, DEPARTURES_TALLY_VERSION)
+    tally_versions: tuple[int, ...] = (1, 2, 4, 8)
     ballot_form = VOTE
 
     def __init__(self, bundle: dict[str, Any], cluster: Cluster, statement: dict[str, Any]) -> None:
@@ -58,7 +59,9 @@ class Round:
         self.policy: dict[str, Any] = self.terms["policy"]
         self.round, self.series = number(self.terms["round"]), number(self.terms["round_of_series"])
         self.deadline_ms = number(self.terms["deadline_ms"])
-        self.tally_version = number(self.terms["tally_version"])
+        version = number(self.terms["tally_version"])
+        self.has_departures = version in REPLACED_VERSIONS
+        self.tally_version = REPLACED_VERSIONS.get(version, version)
         require(self.tally_version in self.tally_versions, "its tally version is not known here")
         self.settings = verify_settings.settings_of(self.document) if self.tally_version >= 4 else {}
         require(self.tally_version < 4 or bool(self.settings), "its tally version needs settings")
@@ -397,7 +400,7 @@ class Round:
     def take_departures(self) -> None:
         """Lets no later ballot count for an elector who has departed. The evidence must be weighed before."""
         departures = self.bundle.get("departures", [])
-        require(bool(departures) == (self.tally_version == DEPARTURES_TALLY_VERSION), "departures do not fit")
+        require(bool(departures) == self.has_departures, "departures do not fit")
         if not departures:
             return
         before = self.unordered_tally()
@@ -459,7 +462,7 @@ class Round:
             result["tied"] = list(counted.tied)
         if counted.run_off:
             result["run_off"] = list(counted.run_off)
-        if self.tally_version == DEPARTURES_TALLY_VERSION:
+        if self.has_departures:
             pairs = [(one["elector"], int(one["after_ballots"])) for one in self.bundle["departures"]]
             result["departures"] = tagged("aegis/departures/1", *(part for pair in pairs for part in pair)).hex()
         return result
