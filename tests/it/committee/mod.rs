@@ -6,6 +6,7 @@ mod drill;
 mod forked;
 mod orders;
 mod rulebook;
+mod seat_keys;
 mod seats;
 mod signers;
 mod thresholds;

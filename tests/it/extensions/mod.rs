@@ -27,7 +27,6 @@ mod receipts;
 mod safe;
 pub mod seal;
 mod secret;
-mod secret_checks;
 mod secret_voters;
 mod standing;
 mod threshold_signatures;

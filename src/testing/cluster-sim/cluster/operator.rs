@@ -14,7 +14,7 @@ impl Cluster {
         format!("http://{}", address(id, API_PORT))
     }
 
-    /// Starts `aegis` as the administrator. Spaces separate the words of `line`.
+    /// Starts `aegis` as the administrator. Spaces separate the words of `line`, except between single quotes.
     pub fn spawn_cli(&mut self, line: &str) -> ProcessId {
         self.note(OPERATOR, format_args!("aegis {line}"));
         let endpoints = Vec::from_iter(self.ids().into_iter().map(Self::endpoint));
@@ -23,7 +23,13 @@ impl Cluster {
             ("AEGIS_TOKEN_FILE", "c/operator/admin.token".to_owned()),
         ];
         let environment = environment.map(|(name, value)| (name.to_owned(), value));
-        let words = Vec::from_iter(["aegis"].into_iter().chain(line.split_whitespace()));
+        let mut words = vec!["aegis"];
+        for (index, part) in line.split('\'').enumerate() {
+            match index % 2 {
+                0 => words.extend(part.split_whitespace()),
+                _ => words.push(part),
+            }
+        }
         self.world.spawn(OPERATOR, &words, &environment)
     }
 
