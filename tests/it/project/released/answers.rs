@@ -175,7 +175,13 @@ pub const RESTORE_OF_FIFTH: &[AllowedChange] = &[
             "proposals/proposals/26/passing_since",
             "erasures/erasures/0/due_at",
             "erasures/erasures/1/due_at",
+            "spaces/cellar/deletion/due_at",
         ],
+    ),
+    // Only node 1 is restored.
+    (
+        AllowedDifference::To(|now| *now == json!([2, 3, 4])),
+        &["status/removed_members"],
     ),
     // The second signer loses its key too.
     (

@@ -189,3 +189,23 @@ fn a_node_that_waits_for_its_files_keeps_its_keys() {
         release.read("node-keys.json")
     );
 }
+
+#[test]
+fn nodes_that_are_created_from_a_released_backup_get_its_settings() {
+    let release = Release::of(FIFTH);
+    let folder = release.unpack("nodes.tar.xz", &["c/operator"]);
+    let (snapshot, operator) = (
+        release.path("state.snapshot"),
+        folder.path().join("c/operator"),
+    );
+    let mut restore = vec![
+        "restore",
+        &snapshot,
+        "--operator",
+        operator.to_str().unwrap(),
+    ];
+    restore.extend(["--host", "127.0.0.1"].repeat(4));
+    aegis_ok(&restore);
+    let settings = fs::read_to_string(folder.path().join("c/node-1/node.toml")).unwrap();
+    assert!(settings.contains("writes_per_minute = 60000"), "{settings}");
+}

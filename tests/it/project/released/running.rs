@@ -305,8 +305,6 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
             let mut changes = vec![RESTORE_OF_FOURTH, RESTORE, TIME];
             if released.release.is(FIFTH) {
                 changes.insert(0, RESTORE_OF_FIFTH);
-                let settings = fs::read_to_string(node.join("node.toml")).unwrap();
-                assert!(settings.contains("writes_per_minute = 60000"), "{settings}");
             }
             released.assert_same_answers(&changes).await;
             released.continue_draft_and_shared_state();
