@@ -268,7 +268,12 @@ fn named_in(code: &str) -> Vec<(&str, &str)> {
 fn the_code_names_exactly_the_english_messages_and_gives_their_arguments() {
     let (english, mut faults) = (read(SOURCES[0].1, &mut Vec::new()), Vec::new());
     let mut unused = BTreeSet::from_iter(english.keys().copied());
-    for file in sources(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")) {
+    for file in sources(
+        Path::new(env!("CARGO_MANIFEST_DIR"))
+            .ancestors()
+            .nth(2)
+            .unwrap(),
+    ) {
         let code = fs::read_to_string(&file).unwrap();
         let code = code
             .split("#[cfg(test)]\nmod tests {")
