@@ -3,7 +3,7 @@
 
     benches/years.py [--binary AEGIS] [--ballots 100000,1000000] [--level 7] [--keep FOLDER]
 
-Run `make release` and `make test-deps` first. Each cluster has one node. The small space is the oldest. An old
+Run `make release` and install faketime first. Each cluster has one node. The small space is the oldest. An old
 cluster also has a private space for each 5,000 ballots, with 100 members and 50 decisions; every tenth ballot has
 a reason of 200 bytes. It is built with a clock that is 60 days behind, so its decisions are final when it is
 measured. With --keep, a later run uses the same clusters. The output is a Markdown table of medians, with their
@@ -110,7 +110,7 @@ def clock(days: int) -> dict[str, str]:
     """The environment of a node whose clock is this many days ahead."""
     libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
     if not libraries:
-        sys.exit("faketime is missing. Run `make test-deps`.")
+        sys.exit("faketime is missing. Run `scripts/deps faketime`.")
     return {"LD_PRELOAD": libraries[0], "FAKETIME": f"{days:+}d", "FAKETIME_DONT_FAKE_MONOTONIC": "1"}
 
 

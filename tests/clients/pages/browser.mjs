@@ -19,7 +19,7 @@ const DESK = { width: 1280, height: 900 };
 const { PICTURES } = process.env;
 
 // The whole browser draws its own toolbars for each window, which takes longer than most pages.
-const FIND_CHROMIUM = 'command -v chromium-headless-shell || command -v chromium';
+const FIND_CHROMIUM = 'command -v chromium-headless-shell || command -v chromium || command -v google-chrome || command -v chromium-browser';
 const executablePath = process.env.CHROMIUM ?? execFileSync('sh', ['-c', FIND_CHROMIUM]).toString().trim();
 export const browser = await chromium.launch({
   executablePath,

@@ -12,11 +12,11 @@ use serde_json::{Value, json};
 use crate::extensions::examples::Dev;
 use crate::support::files::project;
 
-/// Runs a program that `make test-deps` has installed, and returns its output.
+/// Runs a program that `scripts/deps` has installed, and returns its output.
 fn run(folder: &Path, program: impl Into<PathBuf>, arguments: &[&str]) -> String {
     let mut command = Command::new(program.into());
     let output = command.args(arguments).current_dir(folder).output();
-    let output = output.expect("`make test-deps` installs what this test runs");
+    let output = output.expect("`scripts/deps` installs what this test runs");
     let text = [&output.stdout[..], &output.stderr].concat();
     let text = String::from_utf8(text).unwrap();
     assert!(output.status.success(), "{command:?}: {text}");

@@ -16,7 +16,7 @@ use crate::support::four::Four;
 /// Runs a program in `tests/clients` to its end, and returns its output.
 fn run(command: &mut Command) -> String {
     let output = command.current_dir(project("tests/clients")).output();
-    let output = output.expect("`make test-deps` installs what this test runs");
+    let output = output.expect("`scripts/deps` installs what this test runs");
     let stdout = String::from_utf8(output.stdout).unwrap();
     let complaints = String::from_utf8_lossy(&output.stderr);
     assert!(output.status.success(), "{command:?}: {stdout}{complaints}");

@@ -130,7 +130,7 @@ fn spawn(config: &Path, data: &Path, listen: &str) -> Child {
         .stdout(Stdio::null())
         .stderr(log)
         .spawn()
-        .expect("prometheus runs; `make test-deps` installs it")
+        .expect("prometheus runs; `scripts/deps` installs it")
 }
 
 fn percent_encoded(text: &str) -> String {
@@ -308,7 +308,7 @@ async fn prometheus_accepts_the_metrics_of_a_node() {
         .stdout(Stdio::piped())
         .stderr(Stdio::piped())
         .spawn()
-        .expect("promtool runs; `make test-deps` installs it");
+        .expect("promtool runs; `scripts/deps` installs it");
     promtool
         .stdin
         .take()

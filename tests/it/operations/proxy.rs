@@ -27,7 +27,7 @@ fn haproxy(cluster: &Cluster, name: &str, config: &str) -> Running {
     let mut command = Command::new("haproxy");
     command.env("PATH", path).args(["-db", "-f"]).arg(file);
     let process = command.stderr(log).spawn();
-    Running(process.expect("HAProxy runs; `make test-deps` installs it"))
+    Running(process.expect("HAProxy runs; `scripts/deps` installs it"))
 }
 
 /// Writes a node's certificate and key into one file, as HAProxy wants them, and returns its path.

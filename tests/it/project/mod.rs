@@ -5,6 +5,7 @@ mod compose;
 mod demo;
 mod documentation;
 mod imports;
+mod installer;
 pub mod monitoring;
 pub mod packages;
 mod packaging;

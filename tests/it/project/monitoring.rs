@@ -106,7 +106,7 @@ fn promtool(arguments: &[&str]) {
         .args(arguments)
         .current_dir(project("config/prometheus"))
         .output()
-        .expect("promtool runs; `make test-deps` installs it");
+        .expect("promtool runs; `scripts/deps` installs it");
     assert!(
         output.status.success(),
         "promtool {arguments:?}:\n{}{}",

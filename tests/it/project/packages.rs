@@ -9,10 +9,10 @@ use aegis_crypto::canonicalize;
 
 use crate::support::files::project;
 
-/// Runs a program that `make test-deps` has installed, which must succeed, and returns its output.
+/// Runs a program that `scripts/deps` has installed, which must succeed, and returns its output.
 pub fn run(command: &mut Command) -> String {
     let output = command.env("PYTHONDONTWRITEBYTECODE", "1").output();
-    let output = output.expect("`make test-deps` installs what this test runs");
+    let output = output.expect("`scripts/deps` installs what this test runs");
     let [told, complaints] =
         [output.stdout, output.stderr].map(|bytes| String::from_utf8(bytes).unwrap());
     assert!(output.status.success(), "{command:?}: {told}{complaints}");

@@ -19,7 +19,7 @@ fn first() -> u64 {
     })
 }
 
-/// `AEGIS_SIM_SEEDS=5000 cargo test -p aegis-sim soak` runs 5000 seeds, and
+/// `AEGIS_SIM_SEEDS=5000 make test CRATE=sim T=soak` runs 5000 seeds, and
 /// `AEGIS_SIM_FIRST=17 AEGIS_SIM_SEEDS=1` repeats seed 17.
 #[test]
 fn soak() {
