@@ -15,6 +15,7 @@ fn documents() -> Vec<String> {
         "SECURITY.md",
         "CHANGELOG.md",
         "benches/RESULTS.md",
+        "src/README.md",
     ]
     .map(str::to_owned)
     .to_vec();
