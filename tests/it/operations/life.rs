@@ -48,6 +48,8 @@ async fn an_upgraded_cluster_keeps_its_promises_through_all_features_and_faults(
     let mut auditor = Auditor::default();
     // These orders fall due in the first week, so the nodes carry them out during its faults.
     activities::erasure(&group).await;
+    // The release has ordered the deletion of public ballots, which the mirrors can copy only until then.
+    mirrors::assert_complete(&site).await;
     loop {
         next_week(&mut site, &group).await;
         live_through_faults(&mut site, &group, &mut driver).await;
