@@ -173,6 +173,8 @@ def two_sided(tally: Tally, electors: list[Elector], rules: Rules) -> str:
     else:
         is_ahead = favour > against or rules.policy["tie"] == "approve"
         carries = favour > 0 and is_ahead and reaches(favour)
+        if rules.majority == "present" and rules.threshold * 2 == 1 and rules.tally_version >= 11:
+            carries = favour * 2 > whole
     if carries:
         return "approved" if is_trusted else "rejected"
     if (rules.max_rounds == 1 and not weighed) or rules.raised_threshold is not None:

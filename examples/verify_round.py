@@ -17,7 +17,7 @@ from verify_signed import (
 
 GRACE_MS = 2_000
 # A round with departures has a tally version of its own, and follows the rules of the one that it replaces.
-REPLACED_VERSIONS = {6: 2, 7: 4, 9: 8}
+REPLACED_VERSIONS = {6: 2, 7: 4, 9: 8, 12: 11}
 FOR_REVIEW = {"always_the_same", "shared_justification", "lockstep"}
 VOTE = {
     "aud": str, "sub": str, "proposal": str, "digest": str, "round": Written, "confidence": str,
@@ -48,7 +48,7 @@ APPROVAL = {
 class Round:
     """A round that is counted again."""
 
-    tally_versions: tuple[int, ...] = (1, 2, 4, 8)
+    tally_versions: tuple[int, ...] = (1, 2, 4, 8, 11)
     ballot_form = VOTE
 
     def __init__(self, bundle: dict[str, Any], cluster: Cluster, statement: dict[str, Any]) -> None:

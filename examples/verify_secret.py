@@ -25,7 +25,7 @@ DECRYPTION = {
 class SecretRound(Round):
     """A round whose ballots are encrypted."""
 
-    tally_versions = (3, 5, 10)
+    tally_versions = (3, 5, 10, 13)
     ballot_form = {claim: form for claim, form in VOTE.items() if claim.removesuffix("?") not in ANSWERS}
     ballot_form |= {"encrypted": str}
 

@@ -9,7 +9,7 @@ from verify_certificate import require
 from verify_options import NONE_OPTION, ONE, Rules
 from verify_signed import Written, integer, unhex
 
-SECRET_TALLY_VERSIONS = (5, 10)
+SECRET_TALLY_VERSIONS = (5, 10, 13)
 # A vote has a tally version from 8 on if, and only if, it has one of these settings.
 LATER = {"meeting", "majority", "none_of_these"}
 DEFAULTS = {

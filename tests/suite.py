@@ -9,13 +9,14 @@ REST = """
     aegis::committee:: aegis::extensions:: aegis::operations::
     project::compose:: project::demo:: project::installer:: project::packages:: project::packaging::
     cluster::partitions:: cluster::backups::a_backup_accepts_a_token_from_systemd cluster::survival::a_power_loss
-    simulation::canaries:: simulation::seeds:: the_script_accepts_every_rendering
+    simulation::canaries:: simulation::seeds:: results::every_outcome the_script_accepts_every_rendering
 """
 
 # These run at the lowest priority, while other tests wait for their nodes. None may wait for the real clock.
 COMPUTING = """
     authority:: canaries:: deleted_ballots:: duties:: false_entries:: false_times:: foundings:: histories::
-    judges:: key::tests:: layouts:: liars:: replica:: secret_simulation:: seeds:: twins:: types:: watermarks::
+    judges:: key::tests:: layouts:: liars:: replica:: rule_words:: secret_simulation:: seeds::
+    twins:: types:: watermarks::
 """
 
 BOTH_CLIENTS = """
@@ -60,7 +61,7 @@ TOOLS = {
     "python3-cryptography": BOTH_CLIENTS + SHELL_EXAMPLES + """
         api::meetings:: judges:: simulation::false_times:: simulation::liars:: committee::auditors::
         committee::seats:: extensions::board_elections:: extensions::federations:: extensions::models::
-        extensions::secret:: extensions::standing:: operations::exports::""",
+        extensions::secret:: extensions::standing:: operations::exports:: simulation::meetings::half_of""",
     "python3-pip": "project::packages::",
     "python3-yaml": "project::compose::",
     "python_modules": "extensions::tools::",

@@ -34,7 +34,7 @@ export function canonical(given) {
   if (kind === 'Array') {
     return `[${Array.from(value, (part) => canonical(part)).join()}]`;
   }
-  if (['Null', 'Boolean', 'String'].includes(kind) || Number.isFinite(value)) {
+  if (['Null', 'Boolean', 'String'].includes(kind) || Number.isFinite(value) || /** @type {any} */ (JSON).isRawJSON?.(value)) {
     return JSON.stringify(value);
   }
   if (kind !== 'Object') {

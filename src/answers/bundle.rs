@@ -72,7 +72,6 @@ use aegis_ledger::{
     AgentId, Alternative, AuditEntry, BoundKey, Departure, Document, Elector, EvidenceKind,
     EvidenceRecord, FrozenTerms, LedgerTime, LogIndex, Method, OptionId, Policy, PowerSource, Ppb,
     ProposalNo, ProposalRecord, Ratio, RecountTerms, VoteId, opening_tally_version,
-    tally_version_with_departures,
 };
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -359,10 +358,8 @@ pub struct BundleTerms {
 }
 
 impl BundleTerms {
-    /// `has_departures` says whether departures have changed the count.
-    pub fn new(record: &ProposalRecord, frozen: FrozenTerms, has_departures: bool) -> Self {
-        let changed_version =
-            tally_version_with_departures(frozen.tally_version).filter(|_| has_departures);
+    /// `tally_version` is the one that the round's result names.
+    pub fn new(record: &ProposalRecord, frozen: FrozenTerms, tally_version: u32) -> Self {
         Self {
             round: record.round,
             round_of_series: record.round_of_series(),
@@ -385,7 +382,7 @@ impl BundleTerms {
             electorate_root: frozen.electorate_root,
             voting_digest: frozen.voting_digest,
             quorum_required: frozen.quorum_required,
-            tally_version: changed_version.unwrap_or(frozen.tally_version),
+            tally_version,
             policy: frozen.policy,
             joint_key: frozen.joint_key,
             meeting: frozen.meeting.map(Into::into),

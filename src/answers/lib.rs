@@ -45,8 +45,9 @@ pub mod tokens;
 mod values;
 pub mod votes;
 
+pub use aegis_crypto::json::digits::rounded_number;
 pub use batch::ItemRefused;
-pub use numbers::{exact_json, may_be_rounded, rounded_number};
+pub use numbers::exact_json;
 pub use path::{ApiPath, BASE, PAGE_ITEMS_MAX, Page, Raw, Target};
 pub use problem::ProblemDocument;
 pub use remedy::{RemedyCommand, quoted};

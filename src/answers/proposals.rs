@@ -27,7 +27,7 @@ pub use self::share::{parse_share, ratio_of};
 use crate::erasures::BallotDeletion;
 use crate::path::{ApiPath, Raw, Target};
 pub use crate::results::SECRET_VOTE;
-use crate::results::{Counting, VoteCounts};
+use crate::results::{Counting, VoteCounts, VoteRequirement};
 use crate::values::{Extensible, Text, Time};
 use crate::{page, schema};
 
@@ -372,6 +372,9 @@ pub struct ProposalState {
     /// The settings that change how the ballots are counted. Absent if there are none.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub counting: Option<Counting>,
+    /// The share that `for` needs. Absent until voting opens, in approvals, and in votes on options.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub requirement: Option<VoteRequirement>,
     /// Since when a standing vote has been passing. It is approved `counting.hold_s` after this time, unless it stops
     /// passing. Absent while it is not passing, and in other votes.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -440,6 +443,7 @@ impl From<&ProposalView> for ProposalState {
             run_off: view.run_off.clone(),
             in_meeting: record.meeting().map(|(_, terms)| terms.into()),
             counting: Counting::of(&view.counting),
+            requirement: record.requirement().map(Into::into),
             passing_since: record.passing_since.map(Time),
             certified: record.is_certified(),
             ballots_deleted: view.deleted_ballots.as_ref().map(BallotDeletion::from),
@@ -483,6 +487,9 @@ pub struct ProposalSubmitted {
     /// SHA-256 of the exact bytes of the proposal's document.
     #[schema(value_type = String)]
     pub digest: Digest,
+    /// Present if the proposal looks like a change of the cluster but changes nothing, such as the action `QUARANTINE`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
 }
 
 /// The result of a step that changed a proposal's status.

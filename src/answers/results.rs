@@ -1,15 +1,18 @@
 //! The results of votes: counts, rounds and decisions.
 
+mod requirement;
+
 use aegis_ledger::query::ProposalView;
 use aegis_ledger::{
     AgentId, ClosingRecord, CountingSettings, Document, FrozenTerms, FullResult, Method,
-    OmittedBallot, OptionId, Ordinal, Outcome, Ppb, ProposalNo, RoundRecord, Status, Tally,
-    TieRule,
+    OmittedBallot, OptionId, Ordinal, Outcome, OutstandingVotes, Ppb, ProposalNo, RoundRecord,
+    Status, Tally, TieRule,
 };
 use serde::{Deserialize, Serialize};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
+pub use self::requirement::{PresentElectors, VoteRequirement};
 use crate::page;
 use crate::path::{ApiPath, Raw};
 use crate::values::{Decimal, Extensible, Text, Time};
@@ -29,7 +32,21 @@ pub struct ProposalResults {
     /// The proposal's id.
     #[schema(value_type = String)]
     pub proposal_id: Text<ProposalNo>,
+    /// How voting ended, as in the proposal: for example `approved`, `rejected` or `no_quorum`. It stays when the status moves
+    /// on, also during an appeal. Null until voting has ended, and while a further round is open.
+    #[schema(value_type = Option<String>)]
+    pub outcome: Option<Extensible<Outcome>>,
     pub results: ResultFigures,
+    /// The share that `for` needs. Absent in approvals and in votes on options.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub requirement: Option<VoteRequirement>,
+    /// Whether the votes meet the `requirement`. An arbiter or the trusted agents can give another outcome. Absent unless the
+    /// proposal is approved or rejected.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub requirement_met: Option<bool>,
+    /// Absent unless a majority of those present was needed, and the proposal is approved or rejected.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub present: Option<PresentElectors>,
     /// Whether the choices are hidden until voting ends. While they are, only the turnout is shown and the other
     /// figures are 0.
     #[serde(default)]
@@ -126,27 +143,24 @@ impl ProposalResults {
             }
             _ => Vec::new(),
         };
-        let cast = view
-            .tally
-            .power
-            .iter()
-            .fold(0, |sum: u128, power| sum.saturating_add(*power));
-        let [r#for, against, abstain] = view
-            .tally
-            .power
-            .map(|power| Decimal(Ppb::fraction(power, cast)));
+        let requirement = view.record.requirement();
+        let rules = frozen.rules(view.record.round_of_series());
+        let outcome = view.record.closed.as_ref().map(|closed| closed.outcome);
+        let is_counted =
+            matches!(outcome, Some(Outcome::Approved | Outcome::Rejected)) && !view.is_hidden;
         let given_keys = view.record.given_keys.filter(|given| given.ballots > 0);
         Self {
             proposal_id: Text(view.record.no),
+            outcome: outcome.map(Into::into),
+            requirement: requirement.map(Into::into),
+            requirement_met: (is_counted && requirement.is_some())
+                .then(|| view.tally.approves(&rules, OutstandingVotes::default())),
+            present: PresentElectors::of(view).filter(|_| is_counted),
             results: ResultFigures {
                 total_votes: view.tally.heads_cast(),
                 quorum_required: frozen.quorum_required,
                 breakdown: Breakdown::from(&view.tally),
-                weighted_results: Shares {
-                    r#for,
-                    against,
-                    abstain,
-                },
+                weighted_results: Shares::of(&view.tally, 0),
                 status: view.record.status.into(),
                 excluded: view.tally.excluded.iter().sum(),
                 delegated: view.tally.delegated,
@@ -157,11 +171,15 @@ impl ProposalResults {
             secret: view.is_secret,
             notice: view.is_secret.then(|| SECRET_VOTE.to_owned()),
             participation: Decimal(view.participation()),
-            threshold: Decimal(threshold(view, frozen)),
+            threshold: Decimal(match requirement {
+                Some(_) => view.tally.threshold_at_turnout(&rules),
+                None => frozen.threshold.ppb(),
+            }),
             lowest_threshold: frozen
                 .counting
                 .absent
-                .map(|_| Decimal(frozen.threshold.ppb())),
+                .and(requirement)
+                .map(|it| Decimal(it.share.ppb())),
             abstain_in_threshold: frozen.counts_abstentions(),
             method: frozen.method.into(),
             electorate_size: frozen.electorate_size,
@@ -200,16 +218,6 @@ impl ProposalResults {
         let json = self.full_result.as_ref();
         json.map(|json| serde_json::from_str(json.get()))
             .transpose()
-    }
-}
-
-/// The share that `for` must reach. For the method `unanimous` it is 1, and the policy's threshold does not matter.
-fn threshold(view: &ProposalView, frozen: &FrozenTerms) -> Ppb {
-    match frozen.method {
-        Method::Unanimous => Ppb::ONE,
-        _ => view
-            .tally
-            .threshold_at_turnout(&frozen.rules(view.record.round_of_series())),
     }
 }
 
@@ -280,7 +288,7 @@ pub struct ResultFigures {
     pub breakdown: Breakdown,
     /// The share of each answer in all power that was cast.
     pub weighted_results: Shares,
-    /// The proposal's status.
+    /// The proposal's stage, which moves on after a decision. The `outcome` says how voting ended.
     #[schema(value_type = String)]
     pub status: Extensible<Status>,
     /// The number of ballots that were excluded as suspicious. They count for the quorum, but not for the result.
@@ -302,6 +310,19 @@ pub struct Shares {
     pub against: Decimal,
     #[schema(value_type = f64)]
     pub abstain: Decimal,
+}
+
+impl Shares {
+    /// `silent` is the power that counts besides that of the answers.
+    fn of(tally: &Tally, silent: u128) -> Self {
+        let all = tally.power.into_iter().fold(silent, u128::saturating_add);
+        let [r#for, against, abstain] = tally.power.map(|power| Decimal(Ppb::fraction(power, all)));
+        Self {
+            r#for,
+            against,
+            abstain,
+        }
+    }
 }
 
 /// The number of ballots, not weighted by power.
@@ -353,6 +374,8 @@ pub struct GivenKeyCounts {
 /// The full result of a vote on options.
 #[derive(Clone, Debug, Deserialize)]
 pub struct OptionsResult {
+    /// Null if the ballots were not decrypted.
+    #[serde(default)]
     pub count: serde_json::Value,
     pub rules: CountRules,
 }

@@ -13,6 +13,7 @@ use aegis_answers::shared::{
 };
 use aegis_answers::{Raw, Target};
 use aegis_crypto::Digest;
+use aegis_crypto::json::digits::wrapped_number;
 use aegis_ledger::ProposalNo;
 use http::{HeaderValue, Method};
 use serde::Serialize;
@@ -200,6 +201,11 @@ impl DraftClient<'_> {
         name: &str,
         mut change: SharedChangeRequest,
     ) -> Reply<SharedObject> {
+        if change.set.as_ref().and_then(wrapped_number).is_some() {
+            return Err(ClientError::NotAddable(
+                "the value has a number whose digits cannot be kept; write that as a string",
+            ));
+        }
         named(&mut change.id);
         if change.set.is_some() && change.time_ms.is_none() {
             let present = match change.r#type {

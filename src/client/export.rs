@@ -6,6 +6,7 @@ use aegis_answers::{
     Page, Target, agents, approval_rules, comments, drafts, erasures, governance, invitations,
     tokens, votes,
 };
+use aegis_crypto::json::digits::{is_rounded, parse_quoting};
 use aegis_ledger::{AgentId, ProposalNo};
 use serde_json::{Value, json};
 
@@ -151,7 +152,7 @@ fn existing<T>(answer: Result<T, ClientError>) -> Result<Option<T>, ClientError>
 }
 
 fn parsed(json: &[u8]) -> Result<Value, ClientError> {
-    serde_json::from_slice(json).map_err(|error| ClientError::Answer {
+    parse_quoting(&String::from_utf8_lossy(json), is_rounded).map_err(|error| ClientError::Answer {
         endpoint: "a node".to_owned(),
         reason: error.to_string(),
     })

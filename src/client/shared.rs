@@ -1,6 +1,7 @@
 //! Makes changes of shared state from values that people or models have typed.
 
 use aegis_answers::shared::{SharedChangeRequest, SharedType};
+use aegis_crypto::json::digits;
 
 use crate::drafts::DraftClient;
 use crate::error::ClientError;
@@ -47,7 +48,10 @@ pub async fn addition(
 pub fn assignment(value: &str) -> SharedChangeRequest {
     SharedChangeRequest {
         r#type: Some(SharedType::LwwRegister),
-        set: Some(serde_json::from_str(value).unwrap_or_else(|_| value.into())),
+        set: Some(
+            serde_json::from_str(&digits::wrap(value, digits::is_rounded))
+                .unwrap_or_else(|_| value.into()),
+        ),
         ..SharedChangeRequest::default()
     }
 }

@@ -11,7 +11,9 @@
 //! [`JsonError::stable_text`] contains only texts from this crate and from callers of [`refuse`].
 
 mod canonical;
+pub mod digits;
 mod fault;
+mod inexact;
 mod number;
 pub(crate) mod reader;
 mod strict;
@@ -24,6 +26,7 @@ use thiserror::Error;
 
 pub use canonical::canonicalize;
 pub use fault::{OwnText, refuse};
+pub use inexact::parse_inexactly;
 pub use number::{NumberText, ParseNumberError};
 
 use reader::JsonReader;

@@ -118,7 +118,7 @@ pub use memory::state::erasures::{
 };
 pub use memory::state::policies::{CategoryRecord, Policies, PolicyRecord};
 pub use memory::state::spaces::{EntrySpace, ProposalSpace, Quota, SpaceRecord};
-pub use memory::tally::{FALLBACK_ROUND, FLAGGED_SHARE_VOTERS_MIN, OutstandingVotes, TallyRules};
+pub use memory::tally::{FLAGGED_SHARE_VOTERS_MIN, OutstandingVotes, TallyRules};
 pub use people::agents::{RETIRED_KEYS_BY_AGENT_MAX, RETIRED_KEYS_MAX, Registration, WEIGHT_MAX};
 pub use people::custody::refusing_key;
 pub use people::deciders::OBJECTION_S;
@@ -154,6 +154,7 @@ pub use rules::policy::{
     NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S,
     initial_policies_digest,
 };
+pub use rules::requirement::{FALLBACK_ROUND, LeadRule, Requirement, ShareBase, ShareComparison};
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
 pub use rules::tiers::TierSet;
 pub use secret::certificate::{KeyCertificate, KeyCertificateError};
@@ -212,7 +213,7 @@ pub use types::choice::{Alternative, Choice, Marks, Ranking};
 pub use types::codec;
 pub use types::colour::{Colour, ColourError};
 pub use types::condition::{Condition, Field, Scalar};
-pub use types::counting::{CountingSettings, LaterCounting, Majority, NONE_OPTION};
+pub use types::counting::{CountingSettings, LaterCounting, Majority, NONE_OPTION, PresentRule};
 pub use types::event::{Event, EventKind, EventPosition};
 pub use types::ids::{
     AgentId, AgentNo, ErasureNo, IdError, LedgerTime, LogIndex, Name, OptionId, Ordinal,
@@ -227,7 +228,7 @@ pub use types::kinds::{
 pub use types::level::{
     ELECTORATE_MAX, Level, MEETING_TALLY_VERSION, SECRET_MEETING_TALLY_VERSION,
     SECRET_SETTINGS_TALLY_VERSION, SECRET_TALLY_VERSION, SETTINGS_TALLY_VERSION,
-    opening_tally_version, tally_version_with_departures,
+    is_secret_tally_version, opening_tally_version,
 };
 pub use types::lifecycle::{Cause, Status, TRANSITIONS, Transition, to_markdown as life_cycle};
 pub use types::number::{NumberError, Ppb, Ratio};

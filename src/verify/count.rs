@@ -97,7 +97,15 @@ impl Recounting<'_> {
             statement.outcome,
             recount.finish(&evidence),
         )?;
-        let agrees = recounted.check(statement).map_err(CheckFault::from);
+        let agrees = recounted
+            .check(statement)
+            .map_err(CheckFault::from)
+            .and_then(|()| {
+                let (result, stated) = (recounted.result(), terms.tally_version);
+                let version = result.tally_version().map_or(0, opening_tally_version);
+                same("tally version", opening_tally_version(stated), version)?;
+                same("result", result.digest(), statement.result)
+            });
         checks.check("count", agrees, |()| {
             describe_count(&recounted, statement.outcome)
         })?;

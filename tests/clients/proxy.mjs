@@ -7,6 +7,7 @@ import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
+import { createInterface } from 'node:readline';
 import { setTimeout as pause } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -88,6 +89,30 @@ host = await start();
 assert.equal((await host.callTool({ name: 'pay', arguments: first, _meta: { account: 'other' } })).content[0].text, 'paid');
 assert.deepEqual(calls('ada').map((call) => [call.arguments, call._meta?.account]), [[first, undefined]]);
 assert.match((await ann.get(`/approvals/${await asked(host, first)}`)).description, new RegExp(`has run before, as ${id}`));
+
+// Numbers arrive unchanged, or the call is refused. Version 0.5.0 has computed the digest of the tool.
+const fractions = { to: 'pi', all: [912.3456789012345, 9.42e-24, ...Array.from({ length: 300 }, (_, n) => 1000 / (n + 7))] };
+await approved(host, fractions);
+assert.equal(await pay(host, fractions), 'paid');
+assert.deepEqual(calls('pi').map((call) => call.arguments), [fractions]);
+const numbersServer = [process.execPath, fileURLToPath(new URL('numbers-server.mjs', import.meta.url))];
+writeFileSync(`${folder}/numbers.toml`, `command = ${JSON.stringify(numbersServer)}\nserver = "numbers"\n[tools.echo]\nallow = true
+definition = "9de84a1eaae7827c7ea21289a3738d8ac03e370bc01e80495a355dd0444ed27a"\n`);
+const plain = spawn(aegis, ['mcp', ...options('numbers.toml', '1s'), ...CONSENTS], { stdio: ['pipe', 'pipe', 'inherit'] });
+const lines = createInterface({ input: plain.stdout })[Symbol.asyncIterator]();
+const send = async (method, params) => {
+  plain.stdin.write(`{"jsonrpc":"2.0","id":1,"method":"${method}","params":${params}}\n`);
+  return (await lines.next()).value;
+};
+await send('initialize', '{"protocolVersion":"2025-06-18","capabilities":{},"clientInfo":{"name":"host","version":"1"}}');
+plain.stdin.write('{"jsonrpc":"2.0","method":"notifications/initialized"}\n');
+assert.match(await send('tools/list', '{}'), /"maximum":18446744073709552000,"minimum":9\.42e-24/);
+const echo = (number) => send('tools/call', `{"name":"echo","arguments":{"n":${number}}}`);
+assert.match(await echo('6.02e+23'), /:6\.02e\+23}.*\[25000000000000000001,0\.12345678901234567890123,9\.42e-24,1\.50]/);
+for (const number of ['25000000000000000001', '25000000000000000000', '0.12345678901234567890123', '1e999']) {
+  assert.match(await echo(number), /Not run: .*digits cannot be kept/);
+}
+plain.stdin.end();
 
 // A refusal holds, and a withdrawal does not.
 await answer(await asked(host, { to: 'bo' }), 'refuse');

@@ -4,8 +4,9 @@
 use std::sync::Arc;
 
 use aegis_http::{Holder, HttpRefusal, Share};
-use aegis_ledger::{EventPosition, ProposalNo, SpaceId};
+use aegis_ledger::{EventPosition, LogIndex, ProposalNo, SpaceId};
 use bytes::{Bytes, BytesMut};
+use futures::StreamExt as _;
 use http::header::CACHE_CONTROL;
 use http::{HeaderName, HeaderValue};
 use tokio::sync::watch;
@@ -23,6 +24,8 @@ use crate::server::reply::{HandlerResult, Reply};
 
 /// Tells proxies like nginx to forward each event at once.
 const X_ACCEL_BUFFERING: HeaderName = HeaderName::from_static("x-accel-buffering");
+/// No log entry has this many events.
+const PAST_ALL_ORDINALS: u32 = 999_999_999;
 /// A comment that is sent regularly, so that both sides notice a lost connection.
 const HEARTBEAT: Bytes = Bytes::from_static(b":\n\n");
 
@@ -65,10 +68,19 @@ pub(crate) fn stream(
         let piece = follower.piece().await?;
         Some((Ok(piece), follower))
     });
+    let start = position.is_none().then(|| Ok(start_after(view.index)));
+    let pieces = futures::stream::iter(start).chain(pieces);
     let reply = Reply::stream("text/event-stream", None, Box::pin(pieces))
         .header(CACHE_CONTROL, HeaderValue::from_static("no-store"))
         .header(X_ACCEL_BUFFERING, HeaderValue::from_static("no"));
     Ok(reply)
+}
+
+/// Gives a client an id from which it can continue if it loses the connection before its first event. Released clients skip
+/// this message, since it has no spaces after the colons.
+fn start_after(LogIndex(index): LogIndex) -> Bytes {
+    let data = format!(r#"{{"type":"position","index":{index},"ordinal":{PAST_ALL_ORDINALS}}}"#);
+    format!("event:position\nid:{index}.{PAST_ALL_ORDINALS}\ndata:{data}\n\n").into()
 }
 
 /// A client that receives server-sent events. The next piece is read when the client has received the previous one, so

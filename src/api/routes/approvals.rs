@@ -70,6 +70,7 @@ pub(crate) async fn list(call: &Call) -> HandlerResult {
     let page = parameters.page::<ProposalNo>()?;
     let read = move |archive: &dyn Archive| {
         let filter = ProposalFilter {
+            outcome: None,
             statuses: statuses(selection.unwrap_or(ApprovalSelection::Pending)),
             kind: Some(ProposalType::Approval),
             author: None,

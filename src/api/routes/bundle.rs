@@ -106,6 +106,7 @@ pub(super) fn begin(
     }
     let text = |bytes: Vec<u8>, what: &str| String::from_utf8(bytes).map_err(|_| lacks(what));
     let departures = query::counted_departures(archive, ordinal, &closing)?;
+    let result = query::full_result(archive, ordinal, &closing, record.frozen.as_ref())?;
     let bundle = Bundle {
         version: VERSION,
         genesis: text(genesis.bytes().to_vec(), "genesis in UTF-8")?,
@@ -117,7 +118,8 @@ pub(super) fn begin(
         terms: record
             .frozen
             .clone()
-            .map(|frozen| BundleTerms::new(&record, frozen, !departures.is_empty())),
+            .zip(result.tally_version())
+            .map(|(frozen, version)| BundleTerms::new(&record, frozen, version)),
         ruling: ruling(archive, ordinal)?,
         decryption: decryption(archive, ordinal)?,
         departures: departures.into_iter().map(Into::into).collect(),

@@ -19,6 +19,9 @@ const LAST_EVENT_ID: HeaderName = HeaderName::from_static("last-event-id");
 /// is a JSON object with a `type`. A client that reconnects with `Last-Event-ID`, as `EventSource` does, misses no
 /// event and gets none twice, even from another node. The WebSocket at `/consensus` sends the same JSON objects.
 ///
+/// A stream without a starting point begins with a message of the type `position`, which only sets that id. It is a named
+/// event, so `onmessage` does not get it.
+///
 /// A node that has no leader ends the stream within a minute, so that the client can continue on another one.
 #[utoipa::path(
     get,

@@ -8,7 +8,7 @@ use aegis_answers::proposals::{
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
-    Archive, ArchiveError, FrozenTerms, Method, Principal, ProposalNo, ProposalRecord,
+    Archive, ArchiveError, FrozenTerms, Method, Outcome, Principal, ProposalNo, ProposalRecord,
     ProposalType, Refusal, Status, query,
 };
 use http::StatusCode;
@@ -76,6 +76,7 @@ pub(crate) async fn propose(call: &Call) -> HandlerResult {
     tag = "proposals",
     params(
         ("status" = inline(Option<schema::StatusFilter>), Query, description = "Only proposals with this status. `active` selects the statuses `draft`, `review` and `voting`."),
+        ("outcome" = inline(Option<schema::OutcomeFilter>), Query, description = "Only proposals whose voting ended with this outcome, whatever their status is now"),
         ("type" = inline(Option<schema::TypeFilter>), Query, description = "Only proposals of this type"),
         ("author" = inline(Option<schema::AgentId>), Query, description = "Only proposals by this agent, or by `administrator`"),
         super::parameters::Paged,
@@ -110,6 +111,12 @@ pub(super) fn filter_of(parameters: &mut Query<'_>) -> Result<ProposalFilter, Pr
             .find(|status| status.as_str() == text)
             .map(|status| vec![status]),
     })?;
+    let outcomes = format!("one of {}", Outcome::ALL.map(Outcome::as_str).join(", "));
+    let outcome = parameters.take_parsed("outcome", &outcomes, |text| {
+        Outcome::ALL
+            .into_iter()
+            .find(|outcome| outcome.as_str() == text)
+    })?;
     let types = ProposalType::ALL.map(ProposalType::as_str).join(", ");
     let kind = parameters.take_parsed("type", &format!("one of {types}"), |text| {
         ProposalType::ALL
@@ -121,6 +128,7 @@ pub(super) fn filter_of(parameters: &mut Query<'_>) -> Result<ProposalFilter, Pr
         statuses: statuses.unwrap_or_default(),
         kind,
         author,
+        outcome,
         approver: None,
     })
 }

@@ -32,6 +32,7 @@ const AGENTS_SEARCHED_MAX: usize = 100_000;
         ("q" = String, Query, description = "The words to search for", example = "park bench"),
         ("in" = inline(Option<schema::SearchedKinds>), Query, description = "What to search: a list of `titles`, `texts`, `reasons` and `agents`, separated by commas. Absent means everything."),
         ("status" = inline(Option<schema::StatusFilter>), Query, description = "Only proposals with this status. `active` selects the statuses `draft`, `review` and `voting`."),
+        ("outcome" = inline(Option<schema::OutcomeFilter>), Query, description = "Only proposals whose voting ended with this outcome, whatever their status is now"),
         ("type" = inline(Option<schema::TypeFilter>), Query, description = "Only proposals of this type"),
         ("category" = inline(Option<schema::CategoryFilter>), Query, description = "Only proposals of this category"),
         ("author" = inline(Option<schema::AgentId>), Query, description = "Only proposals by this agent, or by `administrator`"),

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use aegis_answers::proposals::{self, ProposalSubmitted};
 use aegis_answers::{Text, Time};
 use aegis_crypto::canonicalize;
+use aegis_explain::DocumentEffect;
 use aegis_ledger::{LogIndex, Receipt};
 use serde_json::value::{RawValue, to_raw_value};
 
@@ -18,10 +19,11 @@ use crate::server::route::BASES;
 /// Submits a proposal. The fields in `fixed` are added to its document.
 pub(super) async fn submit(call: &Call, fixed: &[(&'static str, &str)]) -> HandlerResult {
     let body = ProposalBody::parse(call.body(), fixed)?;
+    let warning = body.warning();
     let (service, caller) = (call.service(), call.caller());
     let proposed = service.propose(&caller, body.document, body.signature);
     let (index, receipt) = proposed.await?;
-    reply_of(index, receipt)
+    reply_of(index, receipt, warning)
 }
 
 /// The body of a request that submits a proposal.
@@ -41,10 +43,18 @@ impl ProposalBody {
             signature: request.signature,
         })
     }
+
+    pub(super) fn warning(&self) -> Option<String> {
+        DocumentEffect::warning(&self.document).map(|warning| warning.to_string())
+    }
 }
 
 /// The answer to a proposal that the ledger has accepted.
-pub(super) fn reply_of(index: LogIndex, receipt: Receipt) -> HandlerResult {
+pub(super) fn reply_of(
+    index: LogIndex,
+    receipt: Receipt,
+    warning: Option<String>,
+) -> HandlerResult {
     let Receipt::Proposed {
         proposal,
         status,
@@ -59,6 +69,7 @@ pub(super) fn reply_of(index: LogIndex, receipt: Receipt) -> HandlerResult {
         status: status.into(),
         created_at: Time(created_at),
         digest,
+        warning,
     };
     let location = format!("{}{}", BASES[0], proposals::READ.of(proposal).as_str());
     Ok(Reply::json(&body).created(location).at(index))

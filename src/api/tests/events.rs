@@ -269,6 +269,30 @@ async fn server_sent_events_are_the_same_and_can_resume() {
 }
 
 #[tokio::test]
+async fn a_client_that_loses_its_connection_before_the_first_event_misses_none() {
+    let world = ApiWorld::with_agents(1).await;
+    let proposal = world.propose().await;
+    for query in [format!("?proposal={proposal}"), String::new()] {
+        let mut steady = SseReader::new(&world, &query, "").await;
+        assert_eq!(steady.next("event:").await.unwrap(), "position");
+        let id = steady.next("id:").await.unwrap();
+        let data: Value = steady.next("data:").await.unwrap().parse().unwrap();
+        assert_eq!(
+            (&data["type"], position_of(&data)),
+            (&json!("position"), id.clone())
+        );
+        let proposal = if query.is_empty() {
+            world.propose().await
+        } else {
+            proposal.clone()
+        };
+        world.cast(1, &proposal, "for").await;
+        let mut resumed = SseReader::new(&world, &query, &format!("last-event-id: {id}\r\n")).await;
+        assert_eq!(resumed.events(3).await, steady.events(3).await);
+    }
+}
+
+#[tokio::test]
 async fn invalid_event_requests_are_refused_with_a_reason() {
     let world = ApiWorld::with_agents(1).await;
     let ask = |query| world.get(&format!("/events{query}"));

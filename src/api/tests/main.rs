@@ -31,6 +31,7 @@ mod people;
 mod proposals;
 mod rates;
 mod roles;
+mod rule_words;
 mod schema;
 mod search;
 mod settings;

@@ -5,6 +5,7 @@ use std::io::Cursor;
 use std::path::Path;
 
 use aegis_crypto::Digest;
+use aegis_explain::{DecisionTexts, Explanation};
 use aegis_ledger::meetings::{MeetingEntry, MeetingEvent, RoundOf};
 use aegis_ledger::*;
 use aegis_testkit::room::*;
@@ -138,6 +139,116 @@ async fn both_verifiers_accept_the_votes_of_a_meeting() {
             Ok(())
         );
     }
+}
+
+/// Opens a vote among six who are present, and raises the level while it is open.
+fn vote_of_six(level: Level, answers: &[&str]) -> (Room, ProposalNo) {
+    let mut room = Room::planned_in(
+        World::with_committee_at(level, 4).and_agents(9),
+        9,
+        &json!({}),
+    );
+    let settings = json!({"metadata": {"aegis": {"majority": "present", "results": "always"}}});
+    let no = room.submit(CHAIR, "Motion", &settings).unwrap();
+    room.begin(1..=5);
+    room.give_proxy(6, 5);
+    room.open(no);
+    room.cast(no, answers);
+    room.world = room.world.at_least(Level::LATEST);
+    room.world.restart();
+    (room, no)
+}
+
+#[tokio::test]
+async fn half_of_those_present_are_a_majority_only_in_a_vote_that_opened_at_level_7() {
+    let (half, more) = (
+        ["for", "for", "for", "abstain", "against"],
+        ["for", "for", "for", "for", "against"],
+    );
+    for (level, answers, outcome, version, rule, support) in [
+        (
+            Level::Seven,
+            half,
+            Outcome::Approved,
+            "8",
+            "at least half",
+            "3 of the 6 present voted for it; 3 are needed",
+        ),
+        (
+            Level::Eight,
+            half,
+            Outcome::Rejected,
+            "11",
+            "more than half",
+            "3 of the 6 present voted for it; 4 are needed",
+        ),
+        (
+            Level::Eight,
+            more,
+            Outcome::Approved,
+            "8",
+            "more than half",
+            "4 of the 6 present voted for it; 4 are needed",
+        ),
+    ] {
+        let (mut room, no) = vote_of_six(level, &answers);
+        assert_eq!(room.close(no), outcome);
+        assert_eq!(verify_bundle(&room, no, "bundle.json").await, Ok(()));
+        let node = serving(&room).await;
+        let results = node.read(&format!("/proposals/{no}/results")).await;
+        let is_affected =
+            results["outcome"] == "approved" && results["present"]["shares"]["for"] == 0.5;
+        assert_eq!(is_affected, level == Level::Seven);
+        let mut bundle = node.read(&format!("/proposals/{no}/bundle")).await;
+        assert_eq!(bundle["terms"]["tally_version"], version);
+        let recount = |bundle: &Value| {
+            let mut lines = Vec::new();
+            let checks = &mut Checks::new(&mut lines);
+            BundleFile::open(checks, Cursor::new(bundle.to_string()))?.recount(
+                checks,
+                &room.world.genesis,
+                Vec::new(),
+            )
+        };
+        let proven = recount(&bundle).unwrap();
+        let without_policy = DecisionTexts::read(proven.document(), proven.result().as_canonical());
+        for texts in [DecisionTexts::of_bundle(&proven), without_policy] {
+            let rows =
+                Explanation::of_decision(&proven.decision().statement, &texts.unwrap(), None).rows;
+            let row = |name| {
+                rows.iter()
+                    .find(|row| row.name == name)
+                    .unwrap()
+                    .value
+                    .as_str()
+            };
+            assert_eq!((row("threshold"), row("support")), (rule, support));
+        }
+        bundle["terms"]["tally_version"] = json!(if version == "8" { "11" } else { "8" });
+        assert!(recount(&bundle).is_err());
+    }
+}
+
+#[tokio::test]
+async fn a_vote_that_is_cancelled_at_exactly_half_keeps_the_released_tally_version() {
+    let (mut room, no) = vote_of_six(Level::Eight, &["for", "abstain"]);
+    room.act(CHAIR, room.cancelling(no, Some("A fire alarm")))
+        .unwrap();
+    room.world.recount_and_certify(no);
+    assert_eq!(room.world.result(no)["rules"]["tally_version"], "8");
+    assert_eq!(verify_bundle(&room, no, "bundle.json").await, Ok(()));
+}
+
+#[tokio::test]
+async fn a_departure_can_leave_exactly_half_of_those_present() {
+    let (mut room, no) = vote_of_six(Level::Eight, &["for", "for", "against", "against"]);
+    room.world
+        .administer(Ordered::RemoveAgent { agent: id(6) })
+        .unwrap();
+    room.world.cast(5, no, Choice::For).unwrap();
+    assert_eq!(room.close(no), Outcome::Rejected);
+    assert_eq!(room.world.result(no)["rules"]["tally_version"], "12");
+    assert_eq!(verify_bundle(&room, no, "bundle.json").await, Ok(()));
 }
 
 #[tokio::test]

@@ -141,6 +141,9 @@ struct ProposalListArgs {
     /// Only proposals with this status; `active` stands for all that are not decided
     #[arg(long)]
     status: Option<String>,
+    /// Only proposals whose voting ended with this outcome, like `approved`, whatever their status is now
+    #[arg(long)]
+    outcome: Option<String>,
     /// Only proposals of this type
     #[arg(long = "type", value_name = "TYPE")]
     kind: Option<String>,
@@ -329,8 +332,11 @@ async fn list(
         r#type: args.kind.as_deref(),
         author: author.as_deref(),
     };
+    let list = query
+        .target(args.limit)
+        .with_some("outcome", args.outcome.as_deref());
     let answer = client
-        .proposals(&query, args.limit, args.cursor.as_deref())
+        .read(&list.with_some("cursor", args.cursor.as_deref()))
         .await?;
     if context.wants_json() {
         return context.show_json(&answer.raw);

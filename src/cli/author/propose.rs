@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use aegis_answers::proposals::{
     self, DraftSettings, PlannedReview, ProposalDraft, ProposalSubmitted,
 };
-use aegis_answers::rounded_number;
 use aegis_client::proposing::{DOCUMENT_BYTES_MAX, TieredDocument, canonical, document_of};
 use aegis_client::{Answer, Client, ClientError, Signer, home};
+use aegis_crypto::json::digits;
 use aegis_explain::SECRET_VOTE;
 use aegis_explain::time::{parse_moment, parse_seconds};
 use aegis_files::secret;
@@ -410,7 +410,7 @@ impl Flags {
         election.add_to(&mut draft)?;
         draft.counting.absent = self.absent.as_ref().and_then(proposals::ratio_of);
         draft.counting.hold_s = self.hold;
-        Ok(draft.into_document().to_string())
+        Ok(digits::unwrap(&draft.into_document().to_string()))
     }
 }
 
@@ -430,11 +430,7 @@ fn parse_electorate(text: &str) -> Result<Value, Failure> {
 }
 
 fn json_flag(flag: &str, text: &str) -> Result<Value, Failure> {
-    if let Some(number) = rounded_number(text) {
-        let what = format!("--{flag} has the number {number}, whose digits cannot be kept here");
-        return Err(Failure::say(Exit::Usage, what).advise("write it as a string, or use --file"));
-    }
-    serde_json::from_str(text)
+    serde_json::from_str(&digits::wrap(text, digits::is_rounded))
         .map_err(|error| Failure::say(Exit::Usage, format_args!("--{flag} is not JSON: {error}")))
 }
 

@@ -6,16 +6,17 @@ use std::collections::BTreeMap;
 
 use aegis_answers::Extensible;
 use aegis_answers::proposals::Proposal;
-use aegis_answers::results::{OptionsResult, ProposalResults, ResultFigures};
+use aegis_answers::results::{OptionsResult, ProposalResults};
 use aegis_answers::votes::VoteEntry;
 use aegis_client::Client;
 use aegis_explain::results::{
-    given_keys, later_round, percent, quorum, support, tie, void_count, why_left_out, withheld,
+    further_rules, given_keys, later_round, percent, quorum, support, tie, void_count,
+    why_left_out, withheld,
 };
-use aegis_explain::standing::{self, HoldProgress};
+use aegis_explain::standing::HoldProgress;
 use aegis_explain::time::{left, local};
 use aegis_explain::{
-    ElectionOutcome, OptionCount, OptionLabels, SECRET_VOTE, closed_round, sentence,
+    DocumentEffect, ElectionOutcome, OptionCount, OptionLabels, SECRET_VOTE, closed_round, sentence,
 };
 use aegis_language::Text;
 use aegis_ledger::Status;
@@ -99,17 +100,23 @@ impl ResultSheetData {
     fn render(&self, now: Timestamp) -> String {
         let (results, text) = (&self.results, &self.text);
         let count = &results.results;
+        let stage = match (count.status.to_string(), &text.state.outcome) {
+            (status, Some(outcome)) if outcome.to_string() != status => {
+                format!("{status} (outcome: {outcome})")
+            }
+            (status, _) => status,
+        };
         let head = format!(
             "{}  {}\n{}",
             results.proposal_id,
-            plain(&count.status.to_string()),
+            plain(&stage),
             plain(&text.title)
         );
         let counted = withheld(results)
             .map(|why| why.to_string())
             .unwrap_or_else(|| match &self.options {
                 Some(full) => between_options(full, results, text),
-                None => sides(count).to_string(),
+                None => sides(results).to_string(),
             });
         let details = [
             self.winner(),
@@ -121,7 +128,8 @@ impl ResultSheetData {
             self.told_left_out(),
             given_keys(results).map(|text| text.to_string()),
             Some(self.rules()),
-            standing::absent_text(results.counting.as_ref()).map(|text| text.to_string()),
+            further_rules(results).map(|text| text.to_string()),
+            DocumentEffect::warning_of(text).map(|warning| warning.sentence().to_string()),
             HoldProgress::of(text, now).map(|hold| hold.in_local_time()),
             results
                 .secret
@@ -156,10 +164,9 @@ impl ResultSheetData {
             _ if results.certified => format!("Decided by {method}, certified"),
             _ => format!("Decided by {method}, not certified"),
         };
-        match results.full_result {
-            // A vote between options has no threshold.
-            None if withheld(results).is_none() => format!("{decided}: {}.", support(results)),
-            _ => format!("{decided}."),
+        match support(results) {
+            Some(support) => format!("{decided}: {support}."),
+            None => format!("{decided}."),
         }
     }
 
@@ -231,10 +238,15 @@ fn between_options(full: &OptionsResult, results: &ProposalResults, text: &Propo
 }
 
 /// A table of the votes for and against, and of the abstentions.
-fn sides(count: &ResultFigures) -> TextTable {
-    let (breakdown, shares) = (&count.breakdown, &count.weighted_results);
+fn sides(results: &ProposalResults) -> TextTable {
+    let breakdown = results.results.breakdown;
+    let shares = results
+        .present
+        .map_or(results.results.weighted_results, |it| it.shares);
     let heads = [breakdown.r#for, breakdown.against, breakdown.abstain];
-    let total = heads.iter().sum();
+    let total = results
+        .present
+        .map_or_else(|| heads.iter().sum(), |it| it.electors);
     let mut table = TextTable::new(&["", "", ">VOTES", ">SHARE"]);
     let shares = [shares.r#for, shares.against, shares.abstain].map(|share| percent(share.0));
     for ((name, votes), share) in ["for", "against", "abstain"].iter().zip(heads).zip(shares) {

@@ -26,9 +26,12 @@ pub(crate) struct SearchArgs {
     #[arg(long = "in", value_name = "KINDS", value_delimiter = ',',
           value_parser = ["titles", "texts", "reasons", "agents"])]
     kinds: Vec<String>,
-    /// Only proposals with this status, like approved or active
+    /// Only proposals with this status, like voting or active
     #[arg(long)]
     status: Option<String>,
+    /// Only proposals whose voting ended with this outcome, like approved
+    #[arg(long)]
+    outcome: Option<String>,
     /// Only proposals of this category
     #[arg(long)]
     category: Option<String>,
@@ -69,9 +72,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<
     };
     let limit = usize::try_from(args.limit).unwrap_or(usize::MAX);
     let (mut hits, mut raw_hits, mut agents) = (Vec::new(), Vec::new(), Vec::new());
-    let mut cursor = None;
+    let mut cursor = None::<String>;
     loop {
-        let page = client.search(&query, cursor.as_deref()).await?;
+        let target = query.target().with_some("outcome", args.outcome.as_deref());
+        let page = client.read(&target.with_some("cursor", cursor)).await?;
         raw_hits.extend(page.raw_items()?);
         hits.extend(page.value.hits);
         agents.extend(page.value.agents);

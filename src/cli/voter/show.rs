@@ -14,7 +14,7 @@ use aegis_explain::standing::{self, HoldProgress};
 use aegis_explain::time::{left, local};
 use aegis_explain::{
     DocumentEffect, ElectionOutcome, OptionLabels, SECRET_VOTE, closed_round, ignored_delegations,
-    missing_shares, share_text, tie_rule,
+    missing_shares, passes_if, tie_rule,
 };
 use aegis_language::Text;
 use aegis_ledger::{AgentId, Method, ProposalNo, ProposalType, Status};
@@ -301,7 +301,14 @@ fn settings(text: &Proposal) -> Vec<(&'static str, String)> {
     let counting = text.state.counting.as_ref();
     let seats = Some(text.state.seats()).filter(|seats| *seats > 1);
     let completes = counting.is_some_and(|counting| counting.complete);
-    let threshold = counting.and_then(|counting| counting.threshold.as_ref()?.parse().ok());
+    let requirement = text.state.requirement.as_ref().and_then(|it| it.known());
+    let threshold = counting
+        .and_then(|it| it.threshold.as_deref())
+        .filter(|_| requirement.is_none());
+    let rules = requirement
+        .map(passes_if)
+        .into_iter()
+        .chain(standing::rules(counting));
     let ties = tie_rule(text).filter(|_| text.state.outcome.is_none());
     let budget = text.budget.map(|budget| match completes {
         true => format!("{budget}; the shares are raised to spend what is left"),
@@ -314,14 +321,10 @@ fn settings(text: &Proposal) -> Vec<(&'static str, String)> {
             "choose",
             text.state.choose().map(|limit| format!("at most {limit}")),
         ),
-        (
-            "threshold",
-            threshold.map(|share| share_text(share).to_string()),
-        ),
+        ("threshold", threshold.map(plain)),
         (
             "rules",
-            Some(Text::joined(standing::rules(counting), "\n").to_string())
-                .filter(|rules| !rules.is_empty()),
+            Some(Text::joined(rules, "\n").to_string()).filter(|rules| !rules.is_empty()),
         ),
         ("ties", ties.map(|rule| plain(&rule.to_string()))),
     ];

@@ -9,12 +9,13 @@ use std::time::{Duration, Instant};
 
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::{ProposalDraft, ProposalQuery, parse_share};
-use aegis_answers::{Target, Time, may_be_rounded, rounded_number};
+use aegis_answers::{Target, Time};
 use aegis_client::consent::DescribedDocument;
 use aegis_client::encryption::{self, CommitteeSource};
 use aegis_client::proposing::{TieredDocument, TypedOption, add_options, document_of};
 use aegis_client::{CheckedBallotForm, Client, CommandKeys, Signer, VoterInput, answering};
 use aegis_crypto::claims::AgentType;
+use aegis_crypto::json::digits::{self, rounded_number, wrapped_number};
 use aegis_crypto::{Digest, SecretKey};
 use aegis_explain::{DocumentEffect, OptionLabels, SECRET_VOTE, answer};
 use aegis_gate::TrustedFiles;
@@ -171,11 +172,11 @@ impl ModelAgent {
         name: &str,
         mut arguments: Map<String, Value>,
     ) -> Result<Value, AgentError> {
+        check_numbers(&mut arguments)?;
         if DRAFT_TOOLS.contains(&name) {
             return self.work_on_drafts(name, arguments).await;
         }
         self.admit().await?;
-        check_numbers(&arguments)?;
         match name {
             "what_needs_me" => {
                 let Nothing {} = read(name, arguments)?;
@@ -210,7 +211,12 @@ impl ModelAgent {
             }
             name if READ_TOOLS.contains(&name) => {
                 let path = (self.tool_request)(name, &arguments).map_err(wrong)?;
-                let answer: Value = self.client.fetch(&Target::raw(path)).await?.read()?;
+                let answer = self.client.fetch(&Target::raw(path)).await?;
+                let answer =
+                    digits::wrap(&String::from_utf8_lossy(&answer.body), digits::is_rounded);
+                let answer = answer
+                    .parse()
+                    .map_err(aegis_client::ClientError::context("the node's answer"))?;
                 self.note_shown(&answer);
                 Ok(answer)
             }
@@ -513,17 +519,18 @@ impl NewProposal {
     }
 }
 
-/// Fails if the parser may have rounded a number that becomes part of a signed document.
-fn check_numbers(arguments: &Map<String, Value>) -> Result<(), AgentError> {
-    for name in ["action", "content", "evidence", "impact", "metadata"] {
-        let rounded = match arguments.get(name) {
-            // Some models write an object as text.
-            Some(Value::String(text)) => rounded_number(text),
-            value => value.and_then(may_be_rounded).map(ToString::to_string),
-        };
-        if let Some(number) = rounded {
+/// Fails if a number that becomes part of a signed document would be rounded.
+fn check_numbers(arguments: &mut Map<String, Value>) -> Result<(), AgentError> {
+    for (name, value) in arguments {
+        if !["action", "content", "evidence", "impact", "metadata"].contains(&name.as_str()) {
+            *value = digits::unwrap(&value.to_string()).parse().map_err(wrong)?;
+            continue;
+        }
+        // Some models write an object as text.
+        let in_text = value.as_str().and_then(rounded_number);
+        if let Some(number) = wrapped_number(value).or(in_text.as_deref()) {
             return Err(wrong(format!(
-                "`{name}` has a number, about {number}, whose digits cannot be kept; write it as a string"
+                "`{name}` has the number {number}, whose digits cannot be kept; write it as a string"
             )));
         }
     }

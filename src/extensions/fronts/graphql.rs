@@ -13,6 +13,7 @@ use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use aegis_api::front::FairQueue;
+use aegis_crypto::json::digits;
 use aegis_http::{Holder, RequestSource};
 use async_graphql::dynamic::Schema;
 use async_graphql::{Error, ErrorExtensions as _, Request, Response as Answer, ServerError};
@@ -119,7 +120,9 @@ impl GraphqlEndpoint {
         // The size of the body was limited while it was received.
         let body = body.collect().await.map(|body| body.to_bytes());
         let request = match (&head.method, body) {
-            (&Method::POST, Ok(body)) => serde_json::from_slice::<Request>(&body).ok(),
+            (&Method::POST, Ok(body)) => str::from_utf8(&body).ok().and_then(|json| {
+                serde_json::from_str::<Request>(&digits::wrap(json, digits::is_rounded)).ok()
+            }),
             _ => None,
         };
         let Some(mut request) = request.filter(|request| !request.query.is_empty()) else {
@@ -132,8 +135,8 @@ impl GraphqlEndpoint {
         };
         let mut answer = result.unwrap_or_else(|error| Answer::from_errors(vec![error]));
         answer.errors.truncate(ERRORS_MAX);
-        let answer = serde_json::to_vec(&answer).expect("an answer has only text keys");
-        reply(StatusCode::OK, answer.into())
+        let answer = serde_json::to_string(&answer).expect("an answer has only text keys");
+        reply(StatusCode::OK, digits::unwrap(&answer).into())
     }
 
     async fn run(self, request: Request, head: Parts) -> Result<Answer, ServerError> {
@@ -162,7 +165,7 @@ impl GraphqlEndpoint {
 
 /// Refuses a query that would take too much to parse, to validate or to run.
 fn check(request: &mut Request) -> Result<(), ServerError> {
-    bounds::check_text(&request.query)?;
+    request.query = bounds::check_text(&request.query)?;
     bounds::check_document(request.parsed_query()?)
 }
 

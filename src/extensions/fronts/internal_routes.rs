@@ -3,6 +3,7 @@
 
 use aegis_answers::BASE;
 use aegis_api::front::PageReader;
+use aegis_crypto::json::digits;
 use aegis_explain::ProblemReason;
 use aegis_http::RequestSource;
 use axum::Router;
@@ -60,7 +61,7 @@ impl InternalRoutes {
         path: &str,
         body: &Value,
     ) -> Result<Bytes, OperationError> {
-        let body = Body::from(body.to_string());
+        let body = Body::from(digits::unwrap(&body.to_string()));
         read_answer(
             self.send(head, Method::POST, path, body).await?,
             ANSWER_BYTES_MAX,
@@ -111,9 +112,10 @@ impl OperationError {
     }
 }
 
-/// Parses the JSON answer of a route.
+/// Parses the JSON answer of a route. Its long numbers are [wrapped](digits::wrap).
 pub(crate) fn parse(answer: &[u8]) -> Result<Value, OperationError> {
-    serde_json::from_slice(answer).map_err(|_| OperationError::new("the node's answer is not JSON"))
+    let answer = digits::wrap(&String::from_utf8_lossy(answer), digits::is_rounded);
+    serde_json::from_str(&answer).map_err(|_| OperationError::new("the node's answer is not JSON"))
 }
 
 async fn read_answer(response: Response<Body>, bytes_max: usize) -> Result<Bytes, OperationError> {

@@ -17,16 +17,17 @@ use rmcp::model::{
     ServerConfig, SubscriptionFilter, Tool,
 };
 use rmcp::service::{RequestContext, SubscriptionContext};
+use rmcp::transport::StreamableHttpServerConfig;
 use rmcp::transport::common::http_header::HEADER_SESSION_ID;
 use rmcp::transport::common::server_side_http::session_id;
 use rmcp::transport::streamable_http_server::StreamableHttpService;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
-use rmcp::transport::{StreamableHttpServerConfig, stdio};
 use rmcp::{ErrorData, Peer, RoleClient, RoleServer, ServerHandler, ServiceExt as _};
 use serde_json::{Map, Value};
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
+use crate::numbers;
 use crate::upstream::{ConnectError, UpstreamServer, passed_on};
 
 /// Decides which tools a host sees, and what becomes of its calls.
@@ -136,7 +137,7 @@ impl ProxyFront {
     /// Serves a host over standard input and output until it disconnects.
     pub async fn serve_pipes(self) -> Result<(), ConnectError> {
         let mut changes = self.server.changes();
-        let service = self.serve(stdio()).await?;
+        let service = self.serve(numbers::stdio()).await?;
         let host = service.peer().clone();
         let announce = tokio::spawn(async move {
             while changes.changed().await.is_ok() && host.notify_tool_list_changed().await.is_ok() {
@@ -181,13 +182,13 @@ impl HttpFront {
         }
         let mut response = self
             .service
-            .handle(Request::from_parts(head, Full::new(body)))
+            .handle(Request::from_parts(head, Full::new(numbers::wrap(body))))
             .await;
         if message["method"] == "initialize" {
             let id = HeaderValue::from_str(&session_id()).expect("a UUID is plain ASCII");
             response.headers_mut().insert(HEADER_SESSION_ID, id);
         }
-        response
+        numbers::unwrapping(response)
     }
 }
 
@@ -229,6 +230,9 @@ impl ServerHandler for ProxyFront {
                 "the proxy passes on neither `inputResponses` nor `requestState`",
                 None,
             ));
+        }
+        if let Err(why) = numbers::refuse_wrapped(call.arguments.iter().flat_map(Map::values)) {
+            return Ok(crate::failed(format!("Not run: {why}")).into());
         }
         let cancelled = context.ct.child_token();
         let head = context.extensions.get::<Parts>();
@@ -341,6 +345,8 @@ impl ServerHandler for ProxyFront {
         _: RequestContext<RoleServer>,
     ) -> Result<GetPromptResponse, ErrorData> {
         let mut wanted = GetPromptRequestParams::new(request.name);
+        let arguments = request.arguments.iter().flat_map(Map::values);
+        numbers::refuse_wrapped(arguments).map_err(|why| ErrorData::invalid_params(why, None))?;
         wanted.arguments = request.arguments;
         let found = self
             .server_if(self.passes_prompts)?

@@ -5,6 +5,7 @@
 
 mod common;
 pub mod front;
+mod numbers;
 pub mod upstream;
 
 use std::error::Error;
@@ -23,9 +24,9 @@ use rmcp::model::{
     PaginatedRequestParams, ServerCapabilities, ServerConfig,
 };
 use rmcp::service::RequestContext;
+use rmcp::transport::StreamableHttpServerConfig;
 use rmcp::transport::streamable_http_server::StreamableHttpService;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
-use rmcp::transport::{StreamableHttpServerConfig, stdio};
 use rmcp::{RoleServer, ServerHandler, ServiceExt as _};
 use serde_json::{Map, Value};
 use tokio_util::sync::CancellationToken;
@@ -118,7 +119,7 @@ impl ServerHandler for McpServer {
 /// # Errors
 /// The client does not speak the protocol.
 pub async fn serve_pipes(tools: Arc<dyn Tools>) -> Result<(), Box<dyn Error + Send + Sync>> {
-    let server = McpServer(tools).serve(stdio()).await?;
+    let server = McpServer(tools).serve(numbers::stdio()).await?;
     server.waiting().await?;
     Ok(())
 }
@@ -151,7 +152,7 @@ impl HttpTools {
             let both = HeaderValue::from_static("application/json, text/event-stream");
             request.headers_mut().insert(ACCEPT, both);
         }
-        self.0.handle(request).await
+        numbers::unwrapping(self.0.handle(request).await)
     }
 }
 

@@ -6,8 +6,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use rmcp::model::{
-    CallToolRequestParams, CallToolResponse, CallToolResult, ProtocolVersion, SubscriptionFilter,
-    Tool,
+    CallToolRequestParams, CallToolResponse, CallToolResult, ContentBlock, ProtocolVersion,
+    SubscriptionFilter, Tool,
 };
 use rmcp::service::{NotificationContext, RunningService};
 use rmcp::transport::streamable_http_client::StreamableHttpClientTransportConfig;
@@ -21,6 +21,8 @@ use tokio::process::{Child, Command};
 use tokio::sync::watch;
 use tokio::time::timeout;
 
+use crate::numbers;
+
 /// The most pages of a list of tools.
 const PAGES_MAX: usize = 100;
 /// A server may first have to download itself.
@@ -33,7 +35,7 @@ pub struct UpstreamServer {
     service: RunningService<RoleClient, ChangeListener>,
     changes: watch::Receiver<u64>,
     /// The process is killed when this is dropped.
-    _process: Option<Child>,
+    process: Option<Child>,
 }
 
 struct ChangeListener(watch::Sender<u64>);
@@ -52,7 +54,11 @@ impl UpstreamServer {
             .stdout(Stdio::piped())
             .kill_on_drop(true)
             .spawn()?;
-        let pipes = process.stdout.take().zip(process.stdin.take());
+        let pipes = process
+            .stdout
+            .take()
+            .map(numbers::wrapping)
+            .zip(process.stdin.take());
         Self::connect(pipes.expect("both are pipes"), Some(process)).await
     }
 
@@ -100,7 +106,7 @@ impl UpstreamServer {
         Ok(Arc::new(Self {
             service,
             changes,
-            _process: process,
+            process,
         }))
     }
 
@@ -134,6 +140,16 @@ impl UpstreamServer {
             CallToolResponse::Complete(mut result) => {
                 // An older server leaves it out, but a newer host needs it.
                 result.result_type = CallToolResult::success(Vec::new()).result_type;
+                // The library parses answers over HTTP before their numbers can be wrapped.
+                let parsed = result
+                    .structured_content
+                    .as_ref()
+                    .filter(|_| self.process.is_none());
+                if parsed.is_some_and(numbers::may_be_rounded) {
+                    let warning =
+                        "The proxy may have rounded a large number in `structuredContent`.";
+                    result.content.push(ContentBlock::text(warning));
+                }
                 Ok(result)
             }
             _ => Err(ErrorData::internal_error(

@@ -3,7 +3,6 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use aegis_answers::may_be_rounded;
 use aegis_mcp::front::{HostCall, ProxyFront, ToolFilter};
 use aegis_mcp::upstream::UpstreamServer;
 use aegis_mcp::{CallToolResult, ErrorData, Tool, failed, said};
@@ -107,15 +106,6 @@ impl PolicyFilter {
                     )));
                 }
             }
-        }
-        if host
-            .arguments
-            .values()
-            .any(|value| may_be_rounded(value).is_some())
-        {
-            return Err(denied(
-                "an argument has a number whose digits cannot be kept; write it as a string",
-            ));
         }
         let answer = host
             .cancelled

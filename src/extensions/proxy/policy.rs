@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::Digest;
+use aegis_crypto::json::{digits, parse_inexactly};
 use aegis_ledger::{AgentId, Name};
 use aegis_mcp::Tool;
 use serde::{Deserialize, Serialize};
@@ -223,7 +224,9 @@ pub(crate) fn definition(tool: &Tool) -> Digest {
         tool.output_schema.as_deref()
     ]);
     parts.sort_all_objects();
-    Digest::of(parts.to_string())
+    let text = digits::unwrap(&parts.to_string());
+    // Policies have pinned the digests that released versions computed.
+    Digest::of(parse_inexactly(&text).map_or(text, |parts| parts.to_string()))
 }
 
 /// Writes a policy in which one of these approvers must approve each call of each tool.

@@ -48,7 +48,7 @@ use crate::tables::record::{Departure, FrozenTerms, MeetingTerms, Tally};
 use crate::types::choice::{Alternative, Choice, Marks};
 use crate::types::ids::{Name, OptionId};
 use crate::types::kinds::Outcome;
-use crate::types::level::{Level, tally_version_with_departures};
+use crate::types::level::{Level, released_tally_version, tally_version_with_departures};
 use method::{CountedOptions, MethodResult};
 
 /// The first tally version whose results name the winner.
@@ -181,10 +181,14 @@ pub(crate) fn count_tally(
     rules: &TallyRules<'_>,
 ) -> RoundResult {
     if frozen.options.is_empty() {
+        let mut result = FullResult::new(&tally, Some(frozen));
+        if tally.depends_on_present_rule(rules) {
+            result = result.with_version(frozen.tally_version, None);
+        }
         return RoundResult {
             tally,
             outcome: tally.outcome(rules),
-            result: FullResult::new(&tally, Some(frozen)),
+            result,
             winner: None,
         };
     }
@@ -228,32 +232,44 @@ impl Voting {
 
 impl RoundResult {
     /// Names the departures in the full result if they have changed the count. It then has another tally version.
-    pub(crate) fn with_departures(
-        self,
-        poll: &Poll,
-        frozen: &FrozenTerms,
-        departures: &[Departure],
-    ) -> Self {
-        let version = tally_version_with_departures(frozen.tally_version);
-        let Some(version) = version.filter(|_| poll.departures_change_count()) else {
-            return self;
-        };
-        let mut fields: Map<String, Value> =
-            serde_json::from_str(&self.result.0).expect("a result is an object");
-        if let Some(rules) = fields.get_mut("rules").and_then(Value::as_object_mut) {
-            rules.insert("tally_version".to_owned(), version.to_string().into());
+    pub(crate) fn with_departures(mut self, poll: &Poll, departures: &[Departure]) -> Self {
+        if poll.departures_change_count()
+            && let Some(version) = self
+                .result
+                .tally_version()
+                .and_then(tally_version_with_departures)
+        {
+            self.result = self
+                .result
+                .with_version(version, Some(Departure::digest(departures)));
         }
-        fields.insert(
-            "departures".to_owned(),
-            Departure::digest(departures).to_string().into(),
-        );
-        let text = canonicalize(&Value::from(fields).to_string(), DEPTH_MAX);
-        let result = FullResult(text.expect("what serde_json writes is JSON"));
-        Self { result, ..self }
+        self
     }
 }
 
 impl FullResult {
+    fn with_version(&self, version: u32, departures: Option<Digest>) -> Self {
+        let mut fields: Map<String, Value> =
+            serde_json::from_str(&self.0).expect("a result is an object");
+        if let Some(rules) = fields.get_mut("rules").and_then(Value::as_object_mut) {
+            rules.insert("tally_version".to_owned(), version.to_string().into());
+        }
+        fields
+            .extend(departures.map(|digest| ("departures".to_owned(), digest.to_string().into())));
+        let text = canonicalize(&Value::from(fields).to_string(), DEPTH_MAX);
+        Self(text.expect("what serde_json writes is JSON"))
+    }
+
+    /// Returns the result for a round that is cancelled. No rule decides it, so released verifiers can check it.
+    pub(crate) fn cancelled(self) -> Self {
+        match self.tally_version() {
+            Some(version) if version != released_tally_version(version) => {
+                self.with_version(released_tally_version(version), None)
+            }
+            _ => self,
+        }
+    }
+
     /// Returns true if departures have changed the count.
     #[must_use]
     pub fn has_departures(&self) -> bool {
@@ -355,7 +371,7 @@ impl<'r> VoteRules<'r> {
             },
             power_total: frozen.power_total,
             quorum_required: frozen.quorum_required,
-            tally_version: frozen.tally_version,
+            tally_version: released_tally_version(frozen.tally_version),
             threshold: frozen.threshold.to_string(),
             settings,
         }

@@ -63,17 +63,28 @@ impl Record for UndoRecord {
 /// The action that undoes the changes of a decision.
 const ROLLBACK: &str = "rollback";
 
-/// Returns the standing that an action gives its target. Returns `None` for actions that do not concern an agent's
-/// standing.
+/// The actions that change an agent's standing.
+const STANDINGS: [(&str, Standing); 5] = [
+    ("quarantine", Standing::Quarantined),
+    ("restrict", Standing::Restricted),
+    ("escalate", Standing::Escalated),
+    ("terminate", Standing::Terminated),
+    ("release", Standing::Active),
+];
+
 fn standing_after(action: &str) -> Option<Standing> {
-    Some(match action {
-        "quarantine" => Standing::Quarantined,
-        "restrict" => Standing::Restricted,
-        "escalate" => Standing::Escalated,
-        "terminate" => Standing::Terminated,
-        "release" => Standing::Active,
-        _ => return None,
-    })
+    let mut standings = STANDINGS.into_iter();
+    standings.find_map(|(name, standing)| (name == action).then_some(standing))
+}
+
+impl LedgerChange {
+    /// Returns the actions that the ledger carries out itself.
+    pub fn actions() -> impl Iterator<Item = &'static str> {
+        STANDINGS
+            .map(|(name, _)| name)
+            .into_iter()
+            .chain([ROLLBACK])
+    }
 }
 
 impl CommitteeRecord {

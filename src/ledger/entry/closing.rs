@@ -19,6 +19,7 @@ use crate::tables::transaction::Transaction;
 use crate::types::event::EventKind;
 use crate::types::ids::{LedgerTime, Ordinal, ProposalNo};
 use crate::types::kinds::{EarlyClose, Outcome};
+use crate::types::level::released_tally_version;
 use crate::types::lifecycle::Status;
 use crate::types::number::Ppb;
 
@@ -134,6 +135,7 @@ impl Ledger {
         let counted = RoundResult {
             outcome,
             winner: None,
+            result: counted.result.cancelled(),
             ..counted
         };
         self.end(tx, no, counted)
@@ -156,7 +158,7 @@ impl Ledger {
             .filter(|it| it.poll.departures_change_count())
         {
             let departures = tx.departures(no, proposal.record.round)?;
-            counted = counted.with_departures(&voting.poll, &voting.frozen, &departures);
+            counted = counted.with_departures(&voting.poll, &departures);
         }
         let closing = self.closing(tx, &proposal, &counted)?;
         let OpenProposal { mut record, voting } = proposal;
@@ -251,11 +253,11 @@ impl Ledger {
         let change = closing.put(key::number(ordinal.0));
         let digest = closing_digest(change.value.as_deref().unwrap_or_default());
         tx.changes.push(change);
-        let has_options = record
-            .frozen
-            .as_ref()
-            .is_some_and(|it| !it.options.is_empty());
-        if has_options || counted.result.has_departures() {
+        let needs_own_row = record.frozen.as_ref().is_some_and(|it| {
+            !it.options.is_empty()
+                || counted.result.tally_version() != Some(released_tally_version(it.tally_version))
+        });
+        if needs_own_row {
             tx.changes.push(Change {
                 table: Table::Results,
                 key: key::number(ordinal.0),

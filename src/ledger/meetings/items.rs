@@ -22,6 +22,7 @@ use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::counting::{CountingSettings, NONE_OPTION};
 use crate::types::ids::{OptionId, ProposalNo};
 use crate::types::kinds::{Method, Outcome, ProposalType};
+use crate::types::level::Level;
 use crate::types::lifecycle::Status;
 use crate::types::principal::Principal;
 
@@ -130,13 +131,13 @@ impl Wording {
     }
 
     /// Returns the label that the content has for an option, if the document has this option.
-    fn label_of(&self, id: &OptionId) -> Option<Option<Value>> {
+    fn label_of(&self, id: &OptionId, level: Level) -> Option<Option<Value>> {
         let place = self
             .document
             .listed_options
             .iter()
             .position(|listed| listed == id)?;
-        let content = serde_json::from_str::<Value>(&self.document.content).unwrap_or_default();
+        let content = level.labels(&self.document.content).unwrap_or_default();
         Some(
             content
                 .get("alternatives")
@@ -389,7 +390,8 @@ impl Ledger {
         let candidates = Vec::from_iter(options.iter().filter(|it| is_candidate(&&it.id)));
         let mut are_left = candidates.iter().all(|it| {
             election.document.options.contains(it)
-                && copy.label_of(&it.id) == election.label_of(&it.id)
+                && copy.label_of(&it.id, self.core.level)
+                    == election.label_of(&it.id, self.core.level)
         });
         let mut choices_max = u32::try_from(options.len()).unwrap_or(u32::MAX);
         expected.seats = expected.seats.min(choices_max);

@@ -2,14 +2,14 @@
 //! so tests can compare them with a naive implementation.
 
 use crate::rules::policy::Policy;
+use crate::rules::requirement::{FALLBACK_ROUND, Requirement, ShareBase};
 use crate::tables::record::{FrozenTerms, ProposalRecord, Tally};
 use crate::types::choice::Choice;
-use crate::types::counting::Majority;
-use crate::types::kinds::{Method, Outcome, Tie};
+use crate::types::counting::{Majority, PresentRule};
+use crate::types::kinds::{Method, Outcome};
+use crate::types::level::Level;
 use crate::types::number::{Ppb, Ratio};
 
-/// From this round on, the side with more power wins even if the threshold is missed.
-pub const FALLBACK_ROUND: u32 = 4;
 /// With fewer voters, the share of flagged ones says nothing.
 pub const FLAGGED_SHARE_VOTERS_MIN: u64 = 5;
 
@@ -46,8 +46,10 @@ pub struct TallyRules<'a> {
     pub power_total: u128,
     /// The share of their power with which absent electors count as `against`.
     pub absent: Option<Ratio>,
-    /// The power of those who are present without a ballot. `None` unless `for` needs a share of all who are present.
-    pub silent: Option<u128>,
+    /// `None` unless `for` needs a share of all who are present.
+    pub present: Option<PresentRule>,
+    /// The power of those who are present without a ballot.
+    pub silent: u128,
     /// The number of electors who must vote.
     pub quorum_required: u64,
     /// Whether the decision also needs the votes of most trusted agents.
@@ -58,7 +60,33 @@ pub struct TallyRules<'a> {
     pub max_rounds: u32,
 }
 
+impl TallyRules<'_> {
+    /// Returns true if a round in which neither side reaches the threshold is undecided, and not rejected.
+    fn can_be_undecided(&self) -> bool {
+        (self.method == Method::ConfidenceWeighted || self.max_rounds > 1)
+            && !self.is_threshold_raised
+    }
+
+    fn requirement(&self) -> Requirement {
+        let first = self
+            .policy
+            .requirement(self.method, self.threshold, self.present);
+        match self.round >= FALLBACK_ROUND && self.can_be_undecided() {
+            true => first.or_lead(),
+            false => first,
+        }
+    }
+}
+
 impl ProposalRecord {
+    /// Returns the requirement of the present round. Approvals, votes on options and unopened votes have none.
+    #[must_use]
+    pub fn requirement(&self) -> Option<Requirement> {
+        let frozen = self.frozen.as_ref()?;
+        let has_sides = frozen.options.is_empty() && frozen.method != Method::KOfN;
+        has_sides.then(|| frozen.rules(self.round_of_series()).requirement())
+    }
+
     /// Returns the rules for the present round, once voting has opened.
     #[must_use]
     pub fn rules(&self) -> Option<TallyRules<'_>> {
@@ -70,7 +98,7 @@ impl ProposalRecord {
 impl FrozenTerms {
     /// Returns the rules for a round with these terms.
     #[must_use]
-    pub const fn rules(&self, round: u32) -> TallyRules<'_> {
+    pub fn rules(&self, round: u32) -> TallyRules<'_> {
         TallyRules {
             policy: &self.policy,
             method: self.method,
@@ -79,10 +107,9 @@ impl FrozenTerms {
             electorate_size: self.electorate_size,
             power_total: self.power_total,
             absent: self.counting.absent,
-            silent: match (self.counting.later.majority, self.meeting) {
-                (Some(Majority::Present), Some(meeting)) => Some(meeting.silent.power),
-                _ => None,
-            },
+            present: (self.counting.later.majority == Some(Majority::Present))
+                .then(|| Level::of_tally(self.tally_version).present_rule()),
+            silent: self.meeting.map_or(0, |meeting| meeting.silent.power),
             quorum_required: self.quorum_required,
             critical: self.critical,
             round,
@@ -241,23 +268,17 @@ impl Tally {
                 TallyVerdict::Rejected
             };
         }
-        let goes_on = rules.method == Method::ConfidenceWeighted || rules.max_rounds > 1;
-        if !goes_on || rules.is_threshold_raised {
+        if !rules.can_be_undecided() {
             return TallyVerdict::Rejected;
         }
         let favour = self.power_of(Choice::For);
         let against = self.against(rules, opposed);
-        let whole = self.denominator(rules, opposed);
-        if against > 0 && against > favour && rules.threshold.is_reached_by(against, whole) {
-            return TallyVerdict::Rejected;
-        }
-        if rules.round < FALLBACK_ROUND || favour == against {
-            return TallyVerdict::Undecided;
-        }
-        if favour > against && self.is_trusted(rules) {
-            TallyVerdict::Approved
-        } else {
-            TallyVerdict::Rejected
+        let is_reached = rules
+            .threshold
+            .is_reached_by(against, self.denominator(rules, opposed));
+        match against > favour && (is_reached || rules.round >= FALLBACK_ROUND) {
+            true => TallyVerdict::Rejected,
+            false => TallyVerdict::Undecided,
         }
     }
 
@@ -283,7 +304,7 @@ impl Tally {
         let cast = self.denominator(&TallyRules { absent, ..*rules }, nobody);
         // The factor is 0 if nobody has voted, or if it is too great to be written.
         let factor = Ppb::fraction(self.denominator(rules, nobody), cast);
-        rules.threshold.ppb().times(match factor {
+        rules.requirement().share.ppb().times(match factor {
             Ppb(0) if cast > 0 => Ppb(u64::MAX),
             factor => factor.max(Ppb::ONE),
         })
@@ -291,31 +312,46 @@ impl Tally {
 
     /// The total voting power of which a side must reach the threshold.
     fn denominator(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> u128 {
-        let abstained = if rules.policy.counts_abstentions(rules.method) || rules.silent.is_some() {
-            self.power_of(Choice::Abstain)
-        } else {
-            0
+        let abstained = self.power_of(Choice::Abstain);
+        let others = match rules.requirement().of {
+            ShareBase::Present => abstained.saturating_add(rules.silent),
+            ShareBase::Votes => abstained,
+            // Only `for` needs all electors.
+            ShareBase::Electors if rules.policy.abstain_in_threshold => abstained,
+            ShareBase::Electors | ShareBase::ForAndAgainst => 0,
         };
         self.power_of(Choice::For)
             .saturating_add(self.against(rules, opposed))
-            .saturating_add(abstained)
-            .saturating_add(rules.silent.unwrap_or(0))
+            .saturating_add(others)
     }
 
-    /// Returns true if `for` reaches the threshold, assuming that all electors in `opposed` also vote `against`.
-    fn approves(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> bool {
-        let favour = self.power_of(Choice::For);
-        if rules.method == Method::Unanimous {
+    /// Returns true if `for` meets the requirement, assuming that all electors in `opposed` also vote `against`.
+    #[must_use]
+    pub fn approves(&self, rules: &TallyRules<'_>, opposed: OutstandingVotes) -> bool {
+        let (requirement, favour) = (rules.requirement(), self.power_of(Choice::For));
+        if requirement.of == ShareBase::Electors {
             return opposed.heads == 0
                 && self.heads_of(Choice::For) == rules.electorate_size
                 && favour > 0;
         }
-        let against = self.against(rules, opposed);
-        // If ties reject, `for` must exceed `against`. Rejecting only exact ties would not be enough: with a threshold
-        // below one half, one more vote `against` would turn the rejected tie into an approval.
-        let outweighed = favour <= against && rules.policy.tie == Tie::Reject;
-        let whole = self.denominator(rules, opposed);
-        favour > 0 && !outweighed && rules.threshold.is_reached_by(favour, whole)
+        requirement.is_met(
+            favour,
+            self.against(rules, opposed),
+            self.denominator(rules, opposed),
+        )
+    }
+
+    /// Returns true if the outcome depends on the version of the rule for those present.
+    #[must_use]
+    pub fn depends_on_present_rule(&self, rules: &TallyRules<'_>) -> bool {
+        let under = |rule| {
+            self.outcome(&TallyRules {
+                present: Some(rule),
+                ..*rules
+            })
+        };
+        rules.present.is_some()
+            && under(PresentRule::HalfIsEnough) != under(PresentRule::MoreThanHalf)
     }
 
     /// Returns true if no further ballot can change the outcome.
@@ -390,7 +426,7 @@ mod tests {
     use proptest::prelude::*;
 
     use super::*;
-    use crate::types::kinds::{Category, EarlyClose};
+    use crate::types::kinds::{Category, EarlyClose, Tie};
     use crate::types::number::Ratio;
 
     /// Collects the outcomes of all possible continuations.
@@ -434,42 +470,43 @@ mod tests {
     }
 
     proptest! {
-        #[test]
-        fn a_settled_tally_has_only_one_possible_outcome(
-            policy in policy(),
-            method in 0usize..3,
-            absent in proptest::option::of(1u64..=3),
-            cast in proptest::collection::vec((0usize..3, 1u64..4), 0..4),
-            left in proptest::collection::vec(1u64..4, 0..4),
-        ) {
-            let mut tally = Tally::default();
-            for (choice, power) in &cast {
-                tally.add(Choice::ALL[*choice], Ppb(*power));
+            #[test]
+            fn a_settled_tally_has_only_one_possible_outcome(
+                policy in policy(),
+                method in 0usize..3,
+                absent in proptest::option::of(1u64..=3),
+                cast in proptest::collection::vec((0usize..3, 1u64..4), 0..4),
+                left in proptest::collection::vec(1u64..4, 0..4),
+            ) {
+                let mut tally = Tally::default();
+                for (choice, power) in &cast {
+                    tally.add(Choice::ALL[*choice], Ppb(*power));
+                }
+                let electorate_size = (cast.len() + left.len()) as u64;
+                let rules = TallyRules {
+                    policy: &policy,
+                    method: Method::ALL[method],
+                    present: None,
+    silent: 0,
+                    threshold: policy.threshold,
+                    is_threshold_raised: false,
+                    electorate_size,
+                    power_total: tally.power_cast() + u128::from(left.iter().sum::<u64>()),
+                    absent: absent.map(|thirds| Ratio::new(thirds, 3).unwrap()),
+                    quorum_required: policy.quorum_of(electorate_size, None),
+                    critical: false,
+                    round: 1,
+                    max_rounds: 1,
+                };
+                let outstanding = OutstandingVotes {
+                    heads: left.len() as u64,
+                    power: left.iter().map(|p| u128::from(*p)).sum(),
+                    trusted: 0,
+                };
+                let left: Vec<_> = left.into_iter().map(Ppb).collect();
+                let mut seen = Vec::new();
+                reachable(tally, &rules, &left, &mut seen);
+                prop_assert_eq!(tally.is_settled(&rules, outstanding), seen.len() == 1, "{:?}", seen);
             }
-            let electorate_size = (cast.len() + left.len()) as u64;
-            let rules = TallyRules {
-                policy: &policy,
-                method: Method::ALL[method],
-                silent: Default::default(),
-                threshold: policy.threshold,
-                is_threshold_raised: false,
-                electorate_size,
-                power_total: tally.power_cast() + u128::from(left.iter().sum::<u64>()),
-                absent: absent.map(|thirds| Ratio::new(thirds, 3).unwrap()),
-                quorum_required: policy.quorum_of(electorate_size, None),
-                critical: false,
-                round: 1,
-                max_rounds: 1,
-            };
-            let outstanding = OutstandingVotes {
-                heads: left.len() as u64,
-                power: left.iter().map(|p| u128::from(*p)).sum(),
-                trusted: 0,
-            };
-            let left: Vec<_> = left.into_iter().map(Ppb).collect();
-            let mut seen = Vec::new();
-            reachable(tally, &rules, &left, &mut seen);
-            prop_assert_eq!(tally.is_settled(&rules, outstanding), seen.len() == 1, "{:?}", seen);
         }
-    }
 }

@@ -62,6 +62,7 @@ use crate::tables::record::ClosingRecord;
 use crate::tables::record::CoreRecord;
 use crate::tables::record::DeletedBallots;
 use crate::tables::record::EvidenceRecord;
+use crate::tables::record::FrozenTerms;
 use crate::tables::record::ProposalRecord;
 use crate::tables::record::Record;
 use crate::tables::record::RoundRecord;
@@ -347,6 +348,8 @@ pub fn result(archive: &dyn Archive, no: ProposalNo) -> Result<Option<FullResult
 pub struct ProposalFilter {
     /// The proposal has one of these statuses. An empty list allows all.
     pub statuses: Vec<Status>,
+    /// Voting has ended with this outcome.
+    pub outcome: Option<Outcome>,
     /// The proposal has this type.
     pub kind: Option<ProposalType>,
     /// The proposal has this author.
@@ -358,6 +361,8 @@ pub struct ProposalFilter {
 impl ProposalFilter {
     fn matches(&self, record: &ProposalRecord) -> bool {
         (self.statuses.is_empty() || self.statuses.contains(&record.status))
+            && (self.outcome.is_none()
+                || self.outcome == record.closed.as_ref().map(|it| it.outcome))
             && self.kind.is_none_or(|kind| kind == record.kind)
             && self
                 .author
@@ -381,6 +386,16 @@ impl ProposalFilter {
         });
         Ok(record.filter(|_| asked))
     }
+}
+
+/// Returns the full result of a closing with these terms.
+pub fn full_result(
+    archive: &dyn Archive,
+    ordinal: Ordinal,
+    closing: &ClosingRecord,
+    frozen: Option<&FrozenTerms>,
+) -> Result<FullResult, ArchiveError> {
+    Transaction::reading(archive).full_result(ordinal, closing, frozen)
 }
 
 /// Lists proposals, newest first. The list begins before `before`.

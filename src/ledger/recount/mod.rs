@@ -342,7 +342,7 @@ impl Recount {
         let counted = count_poll(&self.poll, frozen, round);
         Recounted {
             meeting_fault: self.check_meeting().err(),
-            counted: counted.with_departures(&self.poll, frozen, &self.departures),
+            counted: counted.with_departures(&self.poll, &self.departures),
             is_settled: frozen.options.is_empty()
                 && frozen.joint_key.is_none()
                 && self.poll.is_settled(&frozen.rules(round)),

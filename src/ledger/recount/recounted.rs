@@ -191,6 +191,11 @@ impl Recounted {
             Some(sealed) if !self.is_by_hand(statement) => Some(sealed.ordinal),
             _ => statement.supersedes.filter(|_| !is_first),
         };
+        let mut result = self.result().digest();
+        // A round that was counted before its cancellation keeps its result.
+        if outcome == Outcome::Cancelled && statement.result != result {
+            result = self.result().clone().cancelled().digest();
+        }
         compare(
             [
                 (
@@ -238,11 +243,7 @@ impl Recounted {
                     statement.ballots_root.to_string(),
                     self.ballots_root.to_string(),
                 ),
-                (
-                    "result",
-                    statement.result.to_string(),
-                    self.result().digest().to_string(),
-                ),
+                ("result", statement.result.to_string(), result.to_string()),
                 (
                     "evidence",
                     statement.evidence.to_string(),

@@ -3,5 +3,6 @@
 pub(crate) mod ethics;
 pub(crate) mod meeting;
 pub(crate) mod policy;
+pub(crate) mod requirement;
 pub(crate) mod secret;
 pub(crate) mod tiers;

@@ -94,7 +94,8 @@ fn a_low_turnout_needs_a_larger_majority() {
             ..Tally::default()
         };
         let rules = TallyRules {
-            silent: Default::default(),
+            present: None,
+            silent: 0,
             policy: &policy,
             method: Method::SimpleMajority,
             threshold: policy.threshold,

@@ -55,6 +55,14 @@ impl Majority {
     }
 }
 
+/// The versions of the setting `majority: present`. They differ only at a threshold of one half.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PresentRule {
+    /// Applies to votes that opened at level 7.
+    HalfIsEnough,
+    MoreThanHalf,
+}
+
 /// The counting settings of level 7.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LaterCounting {

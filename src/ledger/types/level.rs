@@ -143,15 +143,21 @@
 //! | ballots and audit entries in the files and in snapshots | are compressed with LZ4 | are compressed with zstd |
 //! | the list of deleted drafts beside the backups | names drafts and comments | also names passages and shared objects |
 //! | meetings; absolute majorities and "none of these" in elections | not available | available |
+//!
+//! | | level 7 | level 8 |
+//! | --- | --- | --- |
+//! | a majority of those present, at a threshold of one half | is at least half | is more than half |
+//! | numbers in the labels of a narrowed election | are compared as inexact floats | are compared with all digits |
 
 use std::fmt;
 
 use aegis_crypto::claims::{SecretVoteClaims, VoteClaims};
+use aegis_crypto::json::{digits, parse_inexactly};
 use aegis_crypto::{Jws, JwsError};
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde::{Deserialize, Serialize};
 
-use crate::types::counting::{CountingSettings, LaterCounting};
+use crate::types::counting::{CountingSettings, LaterCounting, Majority, PresentRule};
 use crate::types::number::{NumberError, Ppb};
 
 /// The maximum number of electors that a proposal may have.
@@ -170,18 +176,46 @@ pub const SETTINGS_TALLY_VERSION: u32 = 4;
 pub const SECRET_SETTINGS_TALLY_VERSION: u32 = 5;
 /// The version of the counting rules for votes with counting settings of level 7, such as those of a meeting.
 pub const MEETING_TALLY_VERSION: u32 = 8;
+const MEETING_DEPARTURES_TALLY_VERSION: u32 = 9;
 /// Like [`MEETING_TALLY_VERSION`], for secret votes.
 pub const SECRET_MEETING_TALLY_VERSION: u32 = 10;
+/// The version of the counting rules for votes that need a majority of those present, from level 8 on.
+const PRESENT_TALLY_VERSION: u32 = 11;
+const PRESENT_DEPARTURES_TALLY_VERSION: u32 = 12;
+/// Like [`PRESENT_TALLY_VERSION`], for secret votes.
+const SECRET_PRESENT_TALLY_VERSION: u32 = 13;
 
 /// Each pair has the version of the counting rules with which a round opens, and the one that its result has if
 /// [departures](crate::Departure) have changed the count. Released verifiers know only the first.
-const DEPARTURE_TALLY_VERSIONS: [(u32, u32); 3] = [
+const DEPARTURE_TALLY_VERSIONS: [(u32, u32); 4] = [
     (2, 6),
     (SETTINGS_TALLY_VERSION, 7),
-    (MEETING_TALLY_VERSION, 9),
+    (MEETING_TALLY_VERSION, MEETING_DEPARTURES_TALLY_VERSION),
+    (PRESENT_TALLY_VERSION, PRESENT_DEPARTURES_TALLY_VERSION),
 ];
 /// The highest version of the counting rules that this binary knows.
-pub(crate) const TALLY_VERSION_MAX: u32 = 10;
+pub(crate) const TALLY_VERSION_MAX: u32 = 13;
+
+#[must_use]
+pub const fn is_secret_tally_version(version: u32) -> bool {
+    matches!(
+        version,
+        SECRET_TALLY_VERSION
+            | SECRET_SETTINGS_TALLY_VERSION
+            | SECRET_MEETING_TALLY_VERSION
+            | SECRET_PRESENT_TALLY_VERSION
+    )
+}
+
+/// Returns the version that the result of a round names, unless released verifiers would get another outcome.
+pub(crate) const fn released_tally_version(version: u32) -> u32 {
+    match version {
+        PRESENT_TALLY_VERSION => MEETING_TALLY_VERSION,
+        PRESENT_DEPARTURES_TALLY_VERSION => MEETING_DEPARTURES_TALLY_VERSION,
+        SECRET_PRESENT_TALLY_VERSION => SECRET_MEETING_TALLY_VERSION,
+        version => version,
+    }
+}
 
 /// Returns the version of the counting rules with which a round has opened whose result has this version.
 #[must_use]
@@ -192,8 +226,7 @@ pub fn opening_tally_version(version: u32) -> u32 {
 }
 
 /// Returns the version of a result that departures have changed, or `None` if they never change such a round.
-#[must_use]
-pub fn tally_version_with_departures(opening: u32) -> Option<u32> {
+pub(crate) fn tally_version_with_departures(opening: u32) -> Option<u32> {
     let mut pairs = DEPARTURE_TALLY_VERSIONS.into_iter();
     pairs.find_map(|(known, changed)| (known == opening).then_some(changed))
 }
@@ -273,7 +306,11 @@ impl Level {
 
     /// Like [`Self::tally_version`], for a vote that can be secret or have counting settings.
     pub fn tally_version_of(self, is_secret: bool, counting: &CountingSettings) -> u32 {
+        let is_of_present =
+            counting.later.majority == Some(Majority::Present) && self >= Self::Eight;
         match (is_secret, !counting.is_default()) {
+            (false, _) if is_of_present => PRESENT_TALLY_VERSION,
+            (true, _) if is_of_present => SECRET_PRESENT_TALLY_VERSION,
             (false, _) if counting.later != LaterCounting::default() => MEETING_TALLY_VERSION,
             (true, _) if counting.later != LaterCounting::default() => SECRET_MEETING_TALLY_VERSION,
             (false, false) => self.tally_version(),
@@ -291,7 +328,16 @@ impl Level {
             2 => Self::Two,
             SECRET_TALLY_VERSION => Self::Five,
             SETTINGS_TALLY_VERSION | SECRET_SETTINGS_TALLY_VERSION => Self::Six,
+            PRESENT_TALLY_VERSION.. => Self::Eight,
             _ => Self::Seven,
+        }
+    }
+
+    #[must_use]
+    pub fn present_rule(self) -> PresentRule {
+        match self >= Self::Eight {
+            true => PresentRule::MoreThanHalf,
+            false => PresentRule::HalfIsEnough,
         }
     }
 
@@ -414,6 +460,15 @@ impl Level {
         }
         self.claims::<SecretVoteClaims>(statement)
             .map(VoteClaims::from)
+    }
+
+    /// Parses a document's content, to compare the labels of its options. From level 8 on, every digit counts.
+    pub(crate) fn labels(self, content: &str) -> serde_json::Result<serde_json::Value> {
+        if self >= Self::Eight {
+            digits::parse_quoting(content, digits::is_rounded)
+        } else {
+            parse_inexactly(content)
+        }
     }
 
     /// Parses a signed number from 0 to 1. From level 2 on, it is rounded to nine decimals.

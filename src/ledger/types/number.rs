@@ -205,6 +205,8 @@ pub struct Ratio {
 }
 
 impl Ratio {
+    pub const HALF: Self = Self::per_mille(500);
+
     /// Returns `numerator / denominator`.
     ///
     /// # Errors
@@ -265,6 +267,12 @@ impl Ratio {
     pub fn is_reached_by(self, part: u128, whole: u128) -> bool {
         part.saturating_mul(u128::from(self.denominator))
             >= whole.saturating_mul(u128::from(self.numerator))
+    }
+
+    /// Like [`Self::is_reached_by`], for `part / whole > self`.
+    pub(crate) fn is_exceeded_by(self, part: u128, whole: u128) -> bool {
+        part.saturating_mul(u128::from(self.denominator))
+            > whole.saturating_mul(u128::from(self.numerator))
     }
 
     /// Returns `self * whole`, rounded up.

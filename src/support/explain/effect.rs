@@ -1,13 +1,15 @@
 //! Says what a proposal does if it is approved, from the bytes that its voters sign. Its title plays no part.
 
 use aegis_answers::exact_json;
+use aegis_answers::proposals::Proposal;
 use aegis_language::{Text, t};
 use aegis_ledger::{
     Approval, Document, KEEP_OLD_KEY_PARAMETER, LedgerChange, ProposalType,
     SECRET_BALLOTS_PARAMETER, SIGNERS_PARAMETER, SIGNING_KEY_PARAMETER, SignerDefinition,
     SignerSubject, Standing,
 };
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
+use unicode_normalization::UnicodeNormalization as _;
 
 use crate::approval::{fields_under, requested_action, signer_subject};
 use crate::signing::SubjectWords;
@@ -74,7 +76,20 @@ impl DocumentEffect {
             ProposalType::PolicyUpdate | ProposalType::ConfigurationChange
         );
         let mut names = CHANGE_FIELDS.iter().chain(&OWN_PARAMETERS);
-        let looks_like_change = is_of_change || names.any(|name| content.contains_key(*name));
+        let actions = [
+            document.action.as_deref(),
+            content.get("action").and_then(Value::as_str),
+        ];
+        let looks_like_change = is_of_change
+            || names.any(|name| {
+                content
+                    .keys()
+                    .any(|key| key.trim().eq_ignore_ascii_case(name))
+            })
+            || ["module", "enabled"]
+                .iter()
+                .all(|name| content.contains_key(*name))
+            || actions.into_iter().flatten().any(resembles_own_action);
         // The options show their labels.
         if !document.options.is_empty() {
             content.remove("alternatives");
@@ -112,6 +127,26 @@ impl DocumentEffect {
         }
     }
 
+    /// Warns if a document only looks like a change of the cluster.
+    #[must_use]
+    pub fn warning(text: &str) -> Option<Text> {
+        let effect = Self::of(text, None);
+        effect
+            .remark()
+            .filter(|_| matches!(effect, Self::Outside { .. }))
+    }
+
+    /// Like [`Self::warning`], from a node's answer.
+    #[must_use]
+    pub fn warning_of(proposal: &Proposal) -> Option<Text> {
+        let document = json!({
+            "title": proposal.title, "description": "", "type": proposal.r#type, "action": proposal.action,
+            "target": proposal.target, "content": exact_json(proposal.content.get()).ok()?,
+        });
+        Self::warning(&document.to_string())
+            .filter(|_| SubjectWords::of_decision(proposal, None).is_none())
+    }
+
     /// Formats the effect for a terminal. The text is empty if the document says no more than its title and description.
     #[must_use]
     pub fn text(&self) -> String {
@@ -132,6 +167,17 @@ impl DocumentEffect {
             ),
         }
     }
+}
+
+/// Returns true if a word is an action of the ledger, apart from capitals, signs, the word "agent" and one typing error.
+fn resembles_own_action(word: &str) -> bool {
+    let letters = word
+        .nfkd()
+        .filter(|it| it.is_alphabetic())
+        .flat_map(char::to_lowercase);
+    let letters = letters.collect::<String>().replace("agent", "");
+    let stem = letters.trim_end_matches("ed");
+    LedgerChange::actions().any(|action| strsim::osa_distance(stem, action) <= 1)
 }
 
 /// Returns `None` if the ledger only records something for other programs.
@@ -167,8 +213,6 @@ fn change_remark(change: LedgerChange, document: &Document, content: &Fields) ->
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
 
     fn effect(fields: &Value) -> DocumentEffect {
@@ -213,6 +257,40 @@ mod tests {
                 "{}",
                 effect.text()
             );
+        }
+    }
+
+    #[test]
+    fn every_other_spelling_of_an_action_says_that_it_changes_nothing() {
+        let warns = |fields| effect(&fields).text().contains("changes nothing in Aegis");
+        for action in [
+            "quarantine",
+            "restrict",
+            "escalate",
+            "terminate",
+            "release",
+            "rollback",
+        ] {
+            assert!(!warns(json!({"action": action, "target": "ben"})));
+            assert!(warns(json!({"content": {"action": action}})));
+            let (head, tail) = action.split_at(4);
+            for spelling in [
+                action.to_uppercase(),
+                format!("{}{tail}", head.to_uppercase()),
+                format!("{head}_{tail}"),
+                format!("{head}{}", &tail[1..]),
+                format!("{action} "),
+                format!("{action}_agent"),
+                format!("{}ed", action.trim_end_matches('e')),
+            ] {
+                assert!(
+                    warns(json!({"action": spelling, "target": "ben"})),
+                    "{spelling}"
+                );
+            }
+        }
+        for action in ["deploy", "restart", "fallback", "release_notes"] {
+            assert!(!warns(json!({"action": action})), "{action}");
         }
     }
 

@@ -19,6 +19,7 @@ mod labels;
 pub mod meeting;
 mod option_count;
 mod refusal;
+mod requirement;
 pub mod results;
 pub mod review;
 mod rules;
@@ -54,7 +55,8 @@ pub use option_count::{
     vote_count, votes,
 };
 pub use refusal::{ProblemReason, refusal_sentence};
-pub use rules::{rules, share_text};
+pub use requirement::{passes_if, share_of_policy};
+pub use rules::rules;
 pub use secret::{closed_round, ignored_delegations, missing_shares, repeated_round};
 pub use sentence::{capitalised, joined, name_list, name_series, sentence, separator};
 pub use texts::DecisionTexts;

@@ -2,9 +2,9 @@
 
 use aegis_answers::proposals::MeetingVote;
 use aegis_language::{Text, t};
-use aegis_ledger::{MeetingRules, Ratio};
+use aegis_ledger::{MeetingRules, Ratio, ShareComparison};
 
-use crate::rules::share_text;
+use crate::requirement::share_text;
 
 /// Describes the rules in one sentence each.
 #[must_use]
@@ -14,7 +14,10 @@ pub fn meeting_rules(rules: &MeetingRules) -> Vec<Text> {
 
         days => t!("meeting-notice-must-given", days),
     };
-    let (share, members) = (share_text(rules.quorum_share), rules.quorum_members);
+    let (share, members) = (
+        share_text(ShareComparison::AtLeast, rules.quorum_share),
+        rules.quorum_members,
+    );
     let quorum = match (rules.quorum_share > Ratio::per_mille(0), members > 1) {
         (false, false) => t!("meeting-there-no-quorum"),
         (true, false) => t!("meeting-vote-opens-only", share),

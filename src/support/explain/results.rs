@@ -5,10 +5,16 @@ use aegis_answers::proposals::Proposal;
 use aegis_answers::results::{GivenKeyCounts, ProposalResults};
 use aegis_answers::votes::{BodyDecision, MemberVotes};
 use aegis_language::{Text, t};
-use aegis_ledger::{AgentId, Choice, EvidenceKind, Method, Outcome, Ppb, Status};
+use aegis_ledger::{
+    AgentId, Choice, EvidenceKind, Majority, Method, Outcome, Ppb, PresentRule, Ratio, Requirement,
+    ShareBase, ShareComparison, Status, Tie,
+};
 
 use crate::labels::OptionLabels;
+use crate::requirement::{passes_if, share_text, support_of_present};
+use crate::rules::{majority, majority_of_options};
 use crate::secret::{ignored_delegations, repeated_round};
+use crate::standing::absent_text;
 
 /// Explains why this kind of evidence excludes a ballot from the count.
 #[must_use]
@@ -25,7 +31,6 @@ pub fn why_left_out(kind: &Extensible<EvidenceKind>) -> Text {
 
 /// Shares that differ by less than this are equal, since the API truncates them to nine decimals.
 const TRUNCATION_PPB: u64 = 100;
-const HALF: Ppb = Ppb(500_000_000);
 
 /// Writes a share from 0 to 1 as a percentage, rounded to one decimal.
 #[must_use]
@@ -42,45 +47,10 @@ pub fn percent_beside(share: Ppb, threshold: Ppb) -> Text {
     rounded(share, decimals.unwrap_or(1))
 }
 
-/// Like [`percent`], but with up to five decimals if the share has them.
+/// Like [`percent`], but with all decimals that the share has.
 pub(crate) fn exact_percent(share: Ppb) -> Text {
     let is_exact = |decimals: &u32| share.0.is_multiple_of(10_u64.pow(7 - decimals));
-    rounded(share, (1..=5).find(is_exact).unwrap_or(1))
-}
-
-pub(crate) struct ShareName {
-    pub(crate) words: Text,
-    /// Whether the words begin with "more than".
-    pub(crate) is_exceeded: bool,
-    is_half: bool,
-}
-
-/// Names a common threshold, or the next larger one, which stands for "more than". Because a tie rejects, one half
-/// means more than half.
-pub(crate) fn share_name(Ppb(threshold): Ppb) -> Option<ShareName> {
-    let names = [
-        (HALF.0, t!("share-half")),
-        (666_666_666, t!("share-two-thirds")),
-        (750_000_000, t!("share-three-quarters")),
-        (800_000_000, t!("share-four-fifths")),
-    ];
-    names.into_iter().find_map(|(ppb, share)| {
-        let (above, is_half) = (
-            threshold.checked_sub(ppb).filter(|above| *above <= 1)?,
-            ppb == HALF.0,
-        );
-        let is_exceeded = is_half || above == 1;
-        let words = if is_exceeded {
-            t!("share-more-than", share)
-        } else {
-            share
-        };
-        Some(ShareName {
-            words,
-            is_exceeded,
-            is_half,
-        })
-    })
+    rounded(share, (1..=7).find(is_exact).unwrap_or(1))
 }
 
 fn rounded(Ppb(share): Ppb, decimals: u32) -> Text {
@@ -100,90 +70,131 @@ pub struct DecidingShares {
     pub abstain: Option<Ppb>,
     /// Whether the share of `for` differs from its share of the ballots.
     pub is_weighted: bool,
+    ballots: u64,
 }
 
 impl DecidingShares {
-    /// Returns `None` if no ballot decides.
+    /// Returns `None` if no ballot decides, or if those present are not counted yet.
     #[must_use]
     pub fn of(results: &ProposalResults) -> Option<Self> {
-        let counts_abstentions = results.abstain_in_threshold;
+        let base = requirement(results).map(|it| it.of);
+        if base == Some(ShareBase::Present) {
+            return results.present.map(|present| Self {
+                favour: present.shares.r#for.0,
+                against: present.shares.against.0,
+                abstain: Some(present.shares.abstain.0),
+                is_weighted: present.weighted,
+                ballots: present.electors,
+            });
+        }
+        let counts_abstentions = base == Some(ShareBase::Votes);
         let shares = results.results.weighted_results;
         let [favour, against, abstain] =
             [shares.r#for, shares.against, shares.abstain].map(|share| u128::from(share.0.0));
         let abstain = counts_abstentions.then_some(abstain);
         let share = |part| Ppb::fraction(part, favour + against + abstain.unwrap_or(0));
-        let heads = deciding_ballots(results);
-        let by_heads = Ppb::fraction(results.results.breakdown.r#for.into(), heads.into());
+        let votes = results.results.breakdown;
+        let heads = votes.r#for + votes.against + votes.abstain * u64::from(counts_abstentions);
+        let by_heads = Ppb::fraction(votes.r#for.into(), heads.into());
         (heads > 0).then(|| Self {
             favour: share(favour),
             against: share(against),
             abstain: abstain.map(share),
             is_weighted: by_heads.0.abs_diff(share(favour).0) >= TRUNCATION_PPB,
+            ballots: heads,
         })
     }
 }
 
-fn deciding_ballots(results: &ProposalResults) -> u64 {
-    let breakdown = results.results.breakdown;
-    let abstained = breakdown.abstain * u64::from(results.abstain_in_threshold);
-    breakdown.r#for + breakdown.against + abstained
+/// Returns the requirement of a vote with two sides.
+fn requirement(results: &ProposalResults) -> Option<Requirement> {
+    if let Some(requirement) = &results.requirement {
+        return requirement.known();
+    }
+    // Older nodes name no requirement, and no rule for ties.
+    let threshold = results.lowest_threshold.unwrap_or(results.threshold).0;
+    let threshold = Ratio::new(threshold.0, Ppb::ONE.0).ok()?;
+    let of = match results.method.known()? {
+        method if method == Method::KOfN || results.full_result.is_some() || results.hidden => {
+            return None;
+        }
+        Method::Unanimous => ShareBase::Electors,
+        _ if majority(results.counting.as_ref()) == Some(Majority::Present) => ShareBase::Present,
+        _ if results.abstain_in_threshold => ShareBase::Votes,
+        _ => ShareBase::ForAndAgainst,
+    };
+    Some(Requirement::new(threshold, of, Tie::Reject))
 }
 
-/// Says how many of the counted votes are `for`, and how many are needed.
+/// Returns the rule for those present under which a vote has opened. Its signed terms do not show that.
 #[must_use]
-pub fn support(results: &ProposalResults) -> Text {
-    support_with(results, !results.abstain_in_threshold)
+pub fn present_rule(proposal: &Proposal) -> PresentRule {
+    match &proposal.state.requirement {
+        Some(it) if it.comparison == ShareComparison::MoreThan => PresentRule::MoreThanHalf,
+        _ => PresentRule::HalfIsEnough,
+    }
+}
+
+/// Says how many of the counted votes are `for`, and how many are needed. Returns `None` if there are no such figures.
+#[must_use]
+pub fn support(results: &ProposalResults) -> Option<Text> {
+    support_with(results, true)
 }
 
 /// Like [`support`], but mentions abstentions only if there are some.
 #[must_use]
-pub fn brief_support(results: &ProposalResults) -> Text {
-    support_with(
-        results,
-        !results.abstain_in_threshold && results.results.breakdown.abstain > 0,
-    )
+pub fn brief_support(results: &ProposalResults) -> Option<Text> {
+    support_with(results, results.results.breakdown.abstain > 0)
 }
 
-fn support_with(results: &ProposalResults, mentions_abstentions: bool) -> Text {
-    let count = &results.results;
-    let (breakdown, needed) = (&count.breakdown, results.threshold.0);
-    match results.method.known() {
-        Some(Method::Unanimous) => return t!("result-everybody-who-may"),
-        Some(Method::KOfN) => {
-            let (approved, needed) = (breakdown.r#for, count.quorum_required);
-            return t!("result-approved-approvals-needed", approved, needed);
+fn support_with(results: &ProposalResults, mentions_abstentions: bool) -> Option<Text> {
+    let favour = results.results.breakdown.r#for;
+    if withheld(results).is_some() {
+        return None;
+    }
+    if results.method == Method::KOfN {
+        let needed = results.results.quorum_required;
+        return Some(t!(
+            "result-approved-approvals-needed",
+            approved = favour,
+            needed
+        ));
+    }
+    let requirement = requirement(results)?;
+    let needed = needed_at_turnout(results, requirement).unwrap_or_else(|| {
+        let share = share_text(requirement.comparison, requirement.share);
+        // Only "thirds", "quarters" and "fifths" are plural.
+        match share.to_string().ends_with('s') {
+            true => t!("result-needed", share),
+            false => t!("result-is-needed-share", share),
         }
-        _ => {}
-    }
-    let needed = needed_at_turnout(results).unwrap_or_else(|| match share_name(needed) {
-        Some(name) if !name.is_half => t!("result-needed", share = name.words),
-        name => t!(
-            "result-is-needed-share",
-            share = name.map_or_else(|| exact_percent(needed), |name| name.words)
-        ),
     });
-    let Some(shares) = DecidingShares::of(results) else {
-        return t!("result-nobody-voted-against", needed);
+    let shares = match (requirement.of, DecidingShares::of(results)) {
+        (ShareBase::Electors, _) => return Some(t!("result-everybody-who-may")),
+        (ShareBase::Present, None) => return None,
+        (_, None) => return Some(t!("result-nobody-voted-against", needed)),
+        (_, Some(shares)) => shares,
     };
-    if !shares.is_weighted {
-        let (favour, all) = (breakdown.r#for, deciding_ballots(results));
-        return match mentions_abstentions {
-            true => t!("result-voted-abstentions-left-out", favour, all, needed),
-            false => t!("result-voted", favour, all, needed),
-        };
-    }
-    let share = percent_beside(shares.favour, results.threshold.0);
-    match mentions_abstentions {
-        true => t!("result-votes-voting-power", share, needed),
-        false => t!("result-the-votes-for-it-have-of-the", share, needed),
-    }
+    let (all, share) = (
+        shares.ballots,
+        percent_beside(shares.favour, results.threshold.0),
+    );
+    let are_left_out = mentions_abstentions && requirement.of == ShareBase::ForAndAgainst;
+    Some(match (shares.is_weighted, are_left_out) {
+        (false, _) if requirement.of == ShareBase::Present => {
+            support_of_present(requirement, favour, all)
+        }
+        (false, true) => t!("result-voted-abstentions-left-out", favour, all, needed),
+        (false, false) => t!("result-voted", favour, all, needed),
+        (true, true) => t!("result-votes-voting-power", share, needed),
+        (true, false) => t!("result-the-votes-for-it-have-of-the", share, needed),
+    })
 }
 
 /// Says which share `for` needs if absent electors have raised it.
-fn needed_at_turnout(results: &ProposalResults) -> Option<Text> {
+fn needed_at_turnout(results: &ProposalResults, requirement: Requirement) -> Option<Text> {
     let (lowest, needed) = (results.lowest_threshold?.0, results.threshold.0);
-    // Since a tie rejects, `for` must exceed one half, and so also the share that follows from it.
-    let must_exceed = lowest == HALF;
+    let must_exceed = requirement.comparison == ShareComparison::MoreThan;
     if needed > Ppb::ONE || (needed == Ppb::ONE && must_exceed) {
         return Some(t!("result-turnout-even-all"));
     }
@@ -192,6 +203,24 @@ fn needed_at_turnout(results: &ProposalResults) -> Option<Text> {
         true => t!("result-turnout-more-than-needed", share),
         false => t!("result-turnout-needed", share),
     })
+}
+
+/// Names the rules that decide a vote, as far as [`support`] does not.
+#[must_use]
+pub fn further_rules(results: &ProposalResults) -> Option<Text> {
+    let counting = results.counting.as_ref();
+    let rule = match requirement(results) {
+        Some(it) if matches!(it.of, ShareBase::Votes | ShareBase::Present) => Some(passes_if(it)),
+        Some(_) => None,
+        None => majority_of_options(counting),
+    };
+    let outcome = results.outcome.as_ref().and_then(Extensible::known);
+    let overruled = match (results.requirement_met, outcome) {
+        (Some(true), Some(Outcome::Rejected)) => Some(t!("rules-most-trusted-members")),
+        (Some(false), Some(Outcome::Approved)) => Some(t!("result-approved-by-arbiter")),
+        _ => None,
+    };
+    Some(Text::paragraph([rule, absent_text(counting), overruled])).filter(|text| !text.is_empty())
 }
 
 /// Like [`turnout`], and says whether the author chose the electors.
@@ -274,9 +303,9 @@ pub fn is_tie_approved(results: &ProposalResults, outcome: Option<Outcome>) -> O
     let is_tie = results.full_result.is_none()
         && shares.r#for == shares.against
         && results.results.breakdown.r#for > 0;
-    match outcome.filter(|_| is_tie)? {
-        Outcome::Rejected | Outcome::NoConsensus => Some(false),
-        Outcome::Approved => Some(true),
+    match (outcome.filter(|_| is_tie)?, results.requirement_met) {
+        (Outcome::Rejected | Outcome::NoConsensus, None | Some(false)) => Some(false),
+        (Outcome::Approved, None | Some(true)) => Some(true),
         _ => None,
     }
 }

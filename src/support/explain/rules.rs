@@ -1,29 +1,46 @@
 //! Explains how a vote is decided.
 
 use aegis_answers::results::Counting;
-use aegis_language::{Text, ToText, t};
-use aegis_ledger::{Majority, Method, Ratio, Terms};
+use aegis_language::{Text, t};
+use aegis_ledger::{FALLBACK_ROUND, Majority, Method, Policy, PowerSource, PresentRule, Terms};
 
-use crate::results::{exact_percent, share_name};
+use crate::requirement::passes_if;
 use crate::standing;
 
 /// Says in a few sentences how a vote with these terms is decided. `quorum` is the number of voters that must take part.
 #[must_use]
-pub fn rules(terms: &Terms, counting: Option<&Counting>, quorum: u64) -> Vec<Text> {
+pub fn rules(
+    terms: &Terms,
+    counting: Option<&Counting>,
+    present: PresentRule,
+    quorum: u64,
+) -> Vec<Text> {
     let method = Method::ALL
         .into_iter()
         .chain([Method::KOfN])
         .find(|method| method.as_str() == terms.method);
-    let Some(method) = method else {
+    let policy = serde_json::from_str::<Policy>(&terms.policy);
+    let (Some(method), Ok(policy), Ok(threshold)) = (method, policy, terms.threshold.parse())
+    else {
         return vec![t!("rules-decided-method", method = terms.method)];
     };
     if method == Method::KOfN {
         return vec![t!("rules-one-person-people-approve", needed = quorum)];
     }
-    let mut sentences = vec![match counting.map_or(1, |counting| counting.seats) {
-        1 => winner(method, terms),
-        seats => winners(method, seats),
-    }];
+    let has_sides = terms.options.is_empty();
+    let mut sentences = Vec::from_iter(match counting.map_or(1, |counting| counting.seats) {
+        1 => method_rule(method, terms),
+        seats => Some(winners(method, seats)),
+    });
+    let present = Some(present).filter(|_| majority(counting) == Some(Majority::Present));
+    sentences.extend(match has_sides {
+        true => Some(passes_if(policy.requirement(method, threshold, present))),
+        false => majority_of_options(counting),
+    });
+    sentences.extend(present.map(|_| t!("rules-who-is-present")));
+    if terms.power != PowerSource::Equal.as_str() && method != Method::Quadratic {
+        sentences.push(t!("meeting-votes-count-members-weights"));
+    }
     if let Some(limit) = counting.and_then(|counting| counting.choose) {
         sentences.push(t!("rules-each-voter-can", limit));
     }
@@ -31,41 +48,40 @@ pub fn rules(terms: &Terms, counting: Option<&Counting>, quorum: u64) -> Vec<Tex
         sentences.push(t!("rules-if-money-left"));
     }
     sentences.extend(standing::rules(counting));
-    sentences.extend(
-        counting
-            .into_iter()
-            .flat_map(|it| majority_rules(it, !terms.options.is_empty())),
-    );
-    if quorum > 1 && method != Method::Unanimous {
-        sentences.push(t!("rules-least-person-people", quorum));
+    if counting.is_some_and(|counting| counting.none_of_these) {
+        sentences.push(t!("rules-if-option-none"));
     }
-    if terms.critical {
+    if quorum > 1 {
+        sentences.push(t!("rules-least-person-people", quorum));
+        sentences.extend(
+            (!policy.abstain_counts_quorum).then(|| t!("rules-quorum-without-abstentions")),
+        );
+    }
+    if terms.critical && has_sides && !policy.trusted.is_empty() {
         sentences.push(t!("rules-most-trusted-members"));
     }
     if terms.max_rounds > 1 {
         let rounds = terms.max_rounds;
         sentences.push(t!("rules-if-there-no", rounds));
     }
+    if has_sides
+        && terms.max_rounds >= FALLBACK_ROUND
+        && counting.is_none_or(|it| it.threshold.is_none())
+    {
+        sentences.push(t!("rules-lead-enough-from-round", round = FALLBACK_ROUND));
+    }
     sentences
 }
 
-/// Says what wins the vote.
-fn winner(method: Method, terms: &Terms) -> Text {
-    let share = terms
-        .threshold
-        .parse()
-        .map_or_else(|_| terms.threshold.to_text(), share_text);
-    let has_options = !terms.options.is_empty();
-    match method {
-        Method::SimpleMajority | Method::SuperMajority => {
-            t!("rules-passes-if-votes-against", share)
+/// Says how a method counts, unless the requirement says it all.
+fn method_rule(method: Method, terms: &Terms) -> Option<Text> {
+    Some(match method {
+        Method::SimpleMajority | Method::SuperMajority | Method::Unanimous | Method::KOfN => {
+            return None;
         }
-        Method::Unanimous => t!("rules-passes-only-if"),
-        Method::ConfidenceWeighted => t!("rules-surer-you-more", share),
-        Method::Quadratic if has_options => {
-            t!("rules-you-share-your")
-        }
-        Method::Quadratic => t!("rules-you-spend-credits", share),
+        Method::ConfidenceWeighted => t!("rules-surer-you-more"),
+        Method::Quadratic if terms.options.is_empty() => t!("rules-you-spend-credits"),
+        Method::Quadratic => t!("rules-you-share-your"),
         Method::Plurality => t!("rules-option-most-votes-wins"),
         Method::Approval => t!("rules-option-most-voters"),
         Method::RankedChoice => {
@@ -75,8 +91,7 @@ fn winner(method: Method, terms: &Terms) -> Text {
             t!("rules-option-most-voters-prefer")
         }
         Method::Budget => t!("rules-every-voter-equal", budget = terms.budget),
-        Method::KOfN => Text::default(),
-    }
+    })
 }
 
 /// Says what wins a seat if there are several.
@@ -89,37 +104,16 @@ fn winners(method: Method, seats: u32) -> Text {
     }
 }
 
-/// Puts a threshold into words. Because a tie rejects, one half means more than half.
-#[must_use]
-pub fn share_text(threshold: Ratio) -> Text {
-    let share = match (share_name(threshold.ppb()), threshold.to_string()) {
-        (Some(name), _) if name.is_exceeded => return name.words,
-        (Some(name), _) => name.words,
-        (None, fraction) if fraction.contains('/') => fraction.to_text(),
-        (None, _) => exact_percent(threshold.ppb()),
-    };
-    t!("share-at-least", share)
+pub(crate) fn majority(counting: Option<&Counting>) -> Option<Majority> {
+    counting?.majority.as_ref()?.known()
 }
 
-/// Says what the settings `majority` and `none_of_these` mean, in a sentence for each one that a vote has.
-fn majority_rules(counting: &Counting, has_options: bool) -> impl Iterator<Item = Text> + use<> {
-    let majority = counting
-        .majority
-        .as_ref()
-        .and_then(|majority| majority.known())
-        .map(|majority| match (majority, has_options) {
-            (Majority::Absolute, _) => {
-                t!("rules-win-option-needs")
-            }
-            (Majority::Present, true) => {
-                t!("rules-win-option-needs-more")
-            }
-            (Majority::Present, false) => {
-                t!("rules-whoever-present-abstains")
-            }
-        });
-    let none = counting.none_of_these.then_some(t!("rules-if-option-none"));
-    majority.into_iter().chain(none)
+/// Says which majority an option needs, if it needs one.
+pub(crate) fn majority_of_options(counting: Option<&Counting>) -> Option<Text> {
+    Some(match majority(counting)? {
+        Majority::Absolute => t!("rules-win-option-needs"),
+        Majority::Present => t!("rules-win-option-needs-more"),
+    })
 }
 
 #[cfg(test)]
@@ -130,7 +124,7 @@ mod tests {
 
     fn terms(method: Method, threshold: &str) -> Terms {
         Terms {
-            policy: String::new(),
+            policy: Policy::initial(aegis_ledger::Category::Standard).to_canonical(),
             method: method.as_str().to_owned(),
             threshold: threshold.to_owned(),
             power: "equal".to_owned(),
@@ -149,30 +143,19 @@ mod tests {
         let mut two_thirds = terms(Method::SuperMajority, "2/3");
         two_thirds.max_rounds = 3;
         assert_eq!(
-            rules(&two_thirds, None, 4),
+            rules(&two_thirds, None, PresentRule::MoreThanHalf, 4),
             [
                 "It passes if at least two thirds of the votes for and against are for it.",
                 "At least 4 people must vote.",
                 "If there is no decision, everybody votes again, in up to 3 rounds.",
             ]
         );
-        for (threshold, expected) in [
-            ("0.5", "more than half"),
-            ("0.500000001", "more than half"),
-            ("0.666666667", "more than two thirds"),
-            ("0.6667", "at least 66.67 %"),
-            ("0.67", "at least 67.0 %"),
-            ("0.8", "at least four fifths"),
-            ("5/7", "at least 5/7"),
-        ] {
-            assert_eq!(share_text(threshold.parse().unwrap()), expected);
-        }
     }
 
     #[test]
     fn every_method_has_an_explanation() {
         for method in Method::ALL.into_iter().chain([Method::KOfN]) {
-            let sentences = rules(&terms(method, "0.5"), None, 2);
+            let sentences = rules(&terms(method, "0.5"), None, PresentRule::MoreThanHalf, 2);
             assert!(!Text::paragraph(&sentences).is_empty(), "{method:?}");
             assert!(
                 sentences

@@ -16,7 +16,14 @@ pub fn rules(counting: Option<&Counting>) -> Vec<Text> {
         let hold = duration(hold_s);
         t!("standing-approved-soon-been", hold)
     });
-    absent_text(counting).into_iter().chain(hold).collect()
+    let is_inexact = counting
+        .and_then(|it| it.absent.as_ref())
+        .is_some_and(|share| share.contains('/'));
+    let rounding = is_inexact.then(|| t!("standing-absent-rounded"));
+    [absent_text(counting), rounding, hold]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// Warns that a standing vote can end before its deadline.
@@ -27,8 +34,7 @@ pub fn early_end(proposal: &Proposal) -> Option<Text> {
 }
 
 /// Says how absent electors count, if they do.
-#[must_use]
-pub fn absent_text(counting: Option<&Counting>) -> Option<Text> {
+pub(crate) fn absent_text(counting: Option<&Counting>) -> Option<Text> {
     Some(absent_rule(counting?.absent.as_ref()?).sentence())
 }
 

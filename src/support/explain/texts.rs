@@ -3,6 +3,8 @@
 //! Unknown fields are ignored. A result of tally version 1 does not name a winner, so the options with the most votes
 //! are shown instead.
 
+mod requirement;
+
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 use std::fmt;
@@ -12,9 +14,9 @@ use aegis_answers::proposals::SECRET_VOTE;
 use aegis_crypto::json::{JsonError, Limits, from_slice_strict};
 use aegis_ledger::{
     Approval, Document, FullResult, Level, Method, NamedRule, Outcome, Ppb, ProposalNo,
-    ProposalSettings, Ratio, SECRET_MEETING_TALLY_VERSION, SECRET_SETTINGS_TALLY_VERSION,
-    SECRET_TALLY_VERSION,
+    ProposalSettings, Requirement, is_secret_tally_version,
 };
+use aegis_verify::ProvenBundle;
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::value::RawValue;
@@ -22,7 +24,6 @@ use serde_json::value::RawValue;
 use crate::election::ElectionOutcome;
 use crate::labels::OptionLabels;
 use crate::option_count::votes;
-use crate::results::share_name;
 use crate::sentence::{joined, separator};
 
 use crate::standing::absent_rule;
@@ -48,6 +49,8 @@ pub struct DecisionTexts {
     labels: OptionLabels,
     /// `None` if the result names no option as elected or tied.
     election: Option<ElectionOutcome>,
+    /// Only a bundle has the policy, from which this follows.
+    requirement: Option<Requirement>,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -79,6 +82,7 @@ struct MeetingFigures {
     is_noticed: bool,
     present: Number,
     represented: Number,
+    silent: VoterCount,
 }
 
 #[derive(Clone, Debug, Deserialize)]
@@ -212,6 +216,7 @@ impl DecisionTexts {
             result: texts,
             labels,
             election,
+            requirement: None,
             rule: parsed.as_ref().and_then(Document::rule),
             motion: parsed.and_then(|it| {
                 ProposalSettings::read(it.settings.as_deref(), Level::LATEST)
@@ -219,6 +224,18 @@ impl DecisionTexts {
                     .links
                     .motion()
             }),
+        })
+    }
+
+    /// Reads the texts of a bundle.
+    ///
+    /// # Errors
+    /// As for [`Self::read`].
+    pub fn of_bundle(proven: &ProvenBundle) -> Result<Self, JsonError> {
+        let document = Document::parse(proven.document()).ok();
+        Ok(Self {
+            requirement: document.and_then(|it| proven.view(&it).record.requirement()),
+            ..Self::read(proven.document(), proven.result().as_canonical())?
         })
     }
 
@@ -279,19 +296,20 @@ impl DecisionTexts {
             _ => Vec::new(),
         };
         let needed = match rules.options.as_slice() {
-            [] => ("threshold", self.result.threshold(rules, outcome)),
-            _ => ("method", rules.method_text()),
+            [] => self
+                .result
+                .requirement_rows(rules, outcome, self.requirement),
+            _ => vec![("method", rules.method_text())],
         };
         let policy = &rules.policy;
         let rest = [
             ("votes", self.result.votes(rules, &names, outcome)),
             ("voted", self.result.turnout(rules)),
-            needed,
-            (
-                "policy",
-                format!("{}, version {}", policy.name, policy.version),
-            ),
         ];
+        let policy = (
+            "policy",
+            format!("{}, version {}", policy.name, policy.version),
+        );
         let absent = rules
             .absent
             .as_deref()
@@ -316,13 +334,17 @@ impl DecisionTexts {
                 self.labels.names(&self.result.run_off).join(", "),
             )
         });
-        let majority = rules.majority.as_deref().map(|majority| match majority {
-            "present" => (
-                "majority",
-                "of all who were present or represented".to_owned(),
-            ),
-            other => ("majority", other.to_owned()),
-        });
+        let majority = rules
+            .majority
+            .as_deref()
+            .filter(|_| !rules.options.is_empty())
+            .map(|majority| match majority {
+                "present" => (
+                    "majority",
+                    "more than half of all who were present or represented".to_owned(),
+                ),
+                other => ("majority", other.to_owned()),
+            });
         let meeting = rules.in_meeting.as_ref().map(|it| {
             let notice = if it.is_noticed {
                 ""
@@ -348,6 +370,8 @@ impl DecisionTexts {
             .chain(chosen)
             .chain(run_off)
             .chain(rest)
+            .chain(needed)
+            .chain([policy])
             .chain(majority)
             .chain(meeting)
             .chain(absent)
@@ -360,14 +384,7 @@ impl DecisionTexts {
 
 impl Rules {
     fn is_secret(&self) -> bool {
-        let versions = [
-            SECRET_TALLY_VERSION,
-            SECRET_SETTINGS_TALLY_VERSION,
-            SECRET_MEETING_TALLY_VERSION,
-        ];
-        versions
-            .map(|version| Number(version.into()))
-            .contains(&self.tally_version)
+        u32::try_from(self.tally_version.0).is_ok_and(is_secret_tally_version)
     }
 
     fn names_winners(&self) -> bool {
@@ -483,22 +500,6 @@ impl ResultTexts {
             Some(_) => format!("{text}; the meeting had its quorum"),
             None => format!("{text}; the quorum is {}", rules.quorum_required),
         }
-    }
-
-    /// The share of the votes that `for` needed.
-    fn threshold(&self, rules: &Rules, outcome: Outcome) -> String {
-        if rules.method == Method::Unanimous.as_str() {
-            return "every elector must vote for it".to_owned();
-        }
-        // The result does not contain the policy's rule for ties. Only an approved tie shows that a tie is enough.
-        let is_tie = self.choices.r#for.power == self.choices.against.power;
-        if rules.threshold == "0.5" && is_tie && outcome == Outcome::Approved {
-            return "half".to_owned();
-        }
-        let threshold = rules.threshold.parse().ok().map(Ratio::ppb);
-        threshold
-            .and_then(share_name)
-            .map_or_else(|| rules.threshold.clone(), |name| name.words.to_string())
     }
 }
 

@@ -3,7 +3,7 @@
 use aegis_language::{Text, t};
 use aegis_ledger::{Category, Method, Policy, RequiredTier};
 
-use crate::rules::share_text;
+use crate::requirement::share_of_policy;
 
 use crate::standing::absent_rule;
 use crate::words::category_name;
@@ -27,7 +27,7 @@ pub fn tier_text(required: &RequiredTier, policy: Option<&Policy>) -> Text {
         }
         Some(policy) => t!(
             "tiers-proposal-needs",
-            share = share_text(policy.threshold),
+            share = share_of_policy(policy),
             category
         ),
     });

@@ -4,6 +4,7 @@ use aegis_answers::schema;
 use aegis_answers::shared::{
     self, NewSharedObject, SharedChangeRequest, SharedList, SharedObject, SharedSummary, SharedType,
 };
+use aegis_crypto::json::digits::rounded_number;
 use aegis_drafting::{DraftingError, ObjectKey, Objects};
 use aegis_drafts::limits::SHARED_PER_SPACE_MAX;
 use aegis_drafts::{
@@ -140,6 +141,10 @@ pub(crate) async fn register(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn change(call: &Call) -> HandlerResult {
     let request: SharedChangeRequest = call.json()?;
+    if rounded_number(&String::from_utf8_lossy(call.body())).is_some() {
+        let reason = "it has a number whose digits cannot be kept; write that as a string";
+        return Err(Problem::invalid_field("set", reason));
+    }
     let change = match (request.increment, request.add, request.remove, request.set) {
         (Some(step), None, None, None) => SharedChange::Increment(step),
         (None, Some(item), None, None) => SharedChange::Add(item),

@@ -61,7 +61,7 @@ pub(crate) async fn submit(call: &Call) -> HandlerResult {
     };
     if let Some(proposal) = submitted {
         let (index, receipt) = earlier_receipt(call.service(), proposal).await?;
-        return reply_of(index, receipt);
+        return reply_of(index, receipt, None);
     }
     let api_caller = call.caller();
     let token = api_caller.token.filter(|_| draft_pass(call).is_none());
@@ -75,10 +75,12 @@ pub(crate) async fn submit(call: &Call) -> HandlerResult {
         request_digest: api_caller.request_digest,
         identity: CallerIdentity::of(call.identity.holder()),
     };
+    let body = ProposalBody::parse(body, &[])?;
+    let warning = body.warning();
     // The task marks the draft even if the client disconnects.
-    let task = tokio::spawn(attempt.run(ProposalBody::parse(body, &[])?));
+    let task = tokio::spawn(attempt.run(body));
     let (index, receipt) = task.await.map_err(Problem::task_failed)??;
-    reply_of(index, receipt)
+    reply_of(index, receipt, warning)
 }
 
 /// Returns the draft's `submission_id`, and its proposal if it has one.

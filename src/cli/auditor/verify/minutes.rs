@@ -102,11 +102,10 @@ fn name(minutes: &ProvenMinutes, id: &AgentId) -> String {
 
 fn describe(minutes: &ProvenMinutes, vote: &ProvenBundle) -> String {
     let statement = &vote.decision().statement;
-    let explanation = DecisionTexts::read(vote.document(), vote.result().as_canonical())
-        .map_or_else(
-            |_| Explanation::of_statement(statement),
-            |texts| Explanation::of_decision(statement, &texts, None),
-        );
+    let explanation = DecisionTexts::of_bundle(vote).map_or_else(
+        |_| Explanation::of_statement(statement),
+        |texts| Explanation::of_decision(statement, &texts, None),
+    );
     let lot = minutes
         .replay
         .meeting

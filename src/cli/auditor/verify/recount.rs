@@ -71,7 +71,7 @@ pub(super) fn verify(
     let (decision, approvers) = (proven.decision(), proven.approvers());
     let statement = &decision.statement;
     let signers = decision.signers.iter().map(|(_, name)| name.as_str());
-    let texts = DecisionTexts::read(proven.document(), proven.result().as_canonical());
+    let texts = DecisionTexts::of_bundle(&proven);
     let found = RecountJson {
         author_chose_electors: texts.as_ref().is_ok_and(DecisionTexts::has_chosen_electors),
         genesis_pinned: pin.cluster().is_some(),

@@ -69,11 +69,11 @@ fn the_approval_threshold_is_explained() {
         (
             json!({"threshold": 0.666_666_666, "results": {"breakdown": {"for": 2, "against": 1, "abstain": 1},
                 "weighted_results": {"for": 0.5, "against": 0.25, "abstain": 0.25}}}),
-            "2 of 3 voted for it (abstentions left out); two thirds are needed",
+            "2 of 3 voted for it (abstentions left out); at least two thirds are needed",
         ),
         (
             json!({"abstain_in_threshold": true, "threshold": 0.67}),
-            "1 of 4 voted for it; 67.0 % is needed",
+            "1 of 4 voted for it; at least 67.0 % is needed",
         ),
         (
             json!({"results": {"breakdown": {"for": 1, "against": 1, "abstain": 0},
@@ -93,7 +93,7 @@ fn the_approval_threshold_is_explained() {
             "1 approved; approvals needed: 2",
         ),
     ] {
-        assert_eq!(support(&results(&changes)), expected);
+        assert_eq!(support(&results(&changes)).unwrap(), expected);
     }
 }
 

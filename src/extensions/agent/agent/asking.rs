@@ -224,7 +224,7 @@ fn unpack_details(action: &mut Map<String, Value>) -> Result<(), AgentError> {
     };
     if let Some(number) = rounded_number(&details) {
         return Err(wrong(format!(
-            "`details_json` has a number, about {number}, whose digits cannot be kept; write it as a string"
+            "`details_json` has the number {number}, whose digits cannot be kept; write it as a string"
         )));
     }
     let details: Map<String, Value> = serde_json::from_str(&details)

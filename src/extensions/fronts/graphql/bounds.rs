@@ -5,6 +5,7 @@
 use std::collections::HashMap;
 use std::convert::Infallible;
 
+use aegis_crypto::json::digits;
 use async_graphql::parser::types::{ExecutableDocument, Field, Selection, SelectionSet};
 use async_graphql::{ErrorExtensionValues, ServerError, Value};
 
@@ -27,8 +28,10 @@ pub(super) fn query_error(code: &str, message: impl Into<String>) -> ServerError
     error
 }
 
-/// Checks a query before it is parsed: how deep its brackets are nested, and how long its names are.
-pub(super) fn check_text(query: &str) -> Result<(), ServerError> {
+/// Checks a query before it is parsed: how deep its brackets are nested, and how long its names are. Returns it with
+/// its long numbers [wrapped](digits::wrap).
+pub(super) fn check_text(query: &str) -> Result<String, ServerError> {
+    let (mut wrapped, mut copied) = (String::new(), 0);
     let mut depth = 0_usize;
     let mut rest = query.as_bytes();
     while let Some((first, after)) = rest.split_first() {
@@ -45,6 +48,16 @@ pub(super) fn check_text(query: &str) -> Result<(), ServerError> {
             b'"' => after_string(rest).ok_or_else(|| {
                 query_error("invalid_query", "a string of the query does not end")
             })?,
+            b'-' | b'0'..=b'9' => {
+                let start = query.len() - rest.len();
+                let (number, after) = digits::split_number(&query[start..]);
+                wrapped.extend([
+                    &query[copied..start],
+                    &digits::wrap(number, digits::is_rounded),
+                ]);
+                copied = start + number.len();
+                after.as_bytes()
+            }
             byte if is_name_byte(*byte) => {
                 let after_name = skip_until(after, |byte| !is_name_byte(byte));
                 if rest.len() - after_name.len() > NAME_BYTES_MAX {
@@ -61,7 +74,7 @@ pub(super) fn check_text(query: &str) -> Result<(), ServerError> {
             return Err(query_error("too_deep", message));
         }
     }
-    Ok(())
+    Ok(wrapped + &query[copied..])
 }
 
 const fn is_name_byte(byte: u8) -> bool {
@@ -229,13 +242,14 @@ mod tests {
 
     use super::*;
 
-    fn code(result: Result<(), ServerError>) -> Option<String> {
+    fn code<T>(result: Result<T, ServerError>) -> Option<String> {
         let extensions = result.err()?.extensions.expect("every refusal has a code");
         Some(extensions.get("code")?.to_string())
     }
 
     fn checked(query: &str) -> Option<String> {
-        let checked = check_text(query).and_then(|()| check_document(&parse_query(query).unwrap()));
+        let checked =
+            check_text(query).and_then(|query| check_document(&parse_query(query).unwrap()));
         code(checked)
     }
 

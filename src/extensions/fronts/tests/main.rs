@@ -10,6 +10,7 @@
 mod advice;
 mod club;
 mod deletions;
+mod digits;
 mod drafts;
 mod graphql;
 mod hidden;

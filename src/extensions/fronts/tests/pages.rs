@@ -382,3 +382,31 @@ async fn a_path_that_is_no_page_is_refused_like_an_unknown_route() {
         world.get(path).send().await.problem(404, "not_found");
     }
 }
+
+#[tokio::test]
+async fn a_count_that_cannot_be_read_hides_no_other_in_the_minutes() {
+    use aegis_ledger::{Change, Step, Table, key};
+    let url = Some("https://aegis".to_owned());
+    let world = ApiWorld::with_settings(|settings| settings.public_url = url).await;
+    world.register(2);
+    let election = world
+        .propose_with(json!({"open": true, "method": "plurality", "options": ["oak", "elm"]}))
+        .await;
+    world.take(&election, Step::Cancel).await.ok(200);
+    world.approve(&world.propose().await, 2).await;
+    let damage = Change {
+        table: Table::Results,
+        key: key::number(1),
+        value: Some(b"{}".to_vec()),
+    };
+    world.node.state.lock().unwrap().tables.write(vec![damage]);
+    let page = world
+        .get("//minutes?from=2020-01-01&to=2100-01-01")
+        .send()
+        .await;
+    let page = String::from_utf8_lossy(&page.body);
+    assert!(
+        page.contains("This count cannot be read") && page.contains("2 of 2 voted for it"),
+        "{page}"
+    );
+}

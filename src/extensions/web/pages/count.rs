@@ -6,10 +6,9 @@ use aegis_answers::proposals::{self, DocumentOption, Proposal};
 use aegis_answers::results::{self, ProposalResults};
 use aegis_answers::{governance, votes};
 use aegis_explain::results::{
-    DecidingShares, given_keys, percent, percent_beside, turnout, void_count, why_left_out,
-    withheld,
+    DecidingShares, further_rules, given_keys, percent, percent_beside, turnout, void_count,
+    why_left_out, withheld,
 };
-use aegis_explain::standing::absent_text;
 use aegis_explain::{
     ElectionFigures, Figure, FigureColumn, FigureTable, Funding, OptionCount, OptionLabels,
 };
@@ -19,6 +18,7 @@ use aegis_ledger::count::OptionNo;
 use askama::Template;
 use askama::filters::HtmlSafe;
 
+use super::outcome::Headline;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::chart::FlowChart;
 
@@ -171,7 +171,7 @@ fn column<T: ToText>(heading: Text, cells: impl IntoIterator<Item = Option<T>>) 
 }
 
 /// The count as a page shows it.
-#[derive(Template)]
+#[derive(Default, Template)]
 #[template(path = "count.html")]
 pub(super) struct CountView {
     /// Tells the table of this count from others on the page.
@@ -203,12 +203,9 @@ impl CountView {
         let mut view = Self {
             id: proposal.proposal_id.to_string(),
             table: count.has_sides().then(|| count.deciding_sides()),
-            stages: Vec::new(),
-            conclusions: Vec::new(),
-            sentences: Vec::new(),
             left_out: shown.map(|(id, why)| (names.of(id), why.clone())).collect(),
             left_out_count: results.results.excluded,
-            flow: None,
+            ..Self::default()
         };
         let mut sentences = Vec::from_iter(withheld(results));
         let void = void_count(results).filter(|_| count.by_option.is_some());
@@ -256,7 +253,7 @@ impl CountView {
             Some(Text::paragraph([Some(turnout(results)), chosen])),
             (!has_row).then(|| t!("count-abstained", abstained)),
             results.secret.then(|| t!("count-vote-secret-ballots")),
-            absent_text(results.counting.as_ref()),
+            further_rules(results),
             given_keys(results),
         ];
         let sentences = sentences.into_iter().chain(more.into_iter().flatten());
@@ -264,8 +261,41 @@ impl CountView {
         Ok(view)
     }
 
+    /// Reads a count for a page with many votes, on which one that cannot be read must not hide the others. Returns `None` if
+    /// voting never opened.
+    pub(super) async fn read_among_many(
+        api: &dyn Api,
+        proposal: &Proposal,
+    ) -> Result<Option<(Headline, Self)>, ApiError> {
+        let read = async {
+            let Some(count) = VoteCount::read(api, proposal).await? else {
+                return Ok(None);
+            };
+            let view = Self::read(api, proposal, &count).await?;
+            Ok(Some((Headline::new(proposal, Some(&count)), view)))
+        };
+        Ok(unless_unreadable(read.await)?.unwrap_or_else(|| {
+            let sentences = vec![t!("count-unreadable")];
+            Some((
+                Headline::new(proposal, None),
+                Self {
+                    sentences,
+                    ..Self::default()
+                },
+            ))
+        }))
+    }
+
     pub(super) const fn has_table(&self) -> bool {
         self.table.is_some()
+    }
+}
+
+/// Returns `None` after an internal error, which the node has logged. Other errors pass, or concern the whole page.
+pub(super) fn unless_unreadable<T>(read: Result<T, ApiError>) -> Result<Option<T>, ApiError> {
+    match read {
+        Err(error) if error.status == 500 => Ok(None),
+        read => read.map(Some),
     }
 }
 
@@ -387,7 +417,10 @@ pub(super) async fn csv(api: &dyn Api, id: &str) -> Result<HtmlPage, ApiError> {
     let table = count.and_then(|count| match &count.by_option {
         Some(by_option) => Some(by_option.sheet(&count.names).table),
         None => count.has_sides().then(|| {
-            let shares = count.results.results.weighted_results;
+            let shares = count
+                .results
+                .present
+                .map_or(count.results.results.weighted_results, |it| it.shares);
             let shares = [shares.r#for, shares.against, shares.abstain];
             let shares = shares.map(|share| Some(percent(share.0)));
             count.sides(t!("count-share-voting-power"), shares)

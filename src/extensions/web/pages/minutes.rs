@@ -11,7 +11,7 @@ use jiff::civil::Date;
 use jiff::tz::{Offset, TimeZone};
 use jiff::{Timestamp, ToSpan as _};
 
-use super::count::{CountView, VoteCount};
+use super::count::CountView;
 use super::decisions::listed_space;
 use super::markdown::Description;
 use super::outcome::Headline;
@@ -188,16 +188,16 @@ pub(super) async fn page(
     let names = Names::read(api, decided.iter().map(|proposal| &proposal.author)).await?;
     let mut items = Vec::new();
     for proposal in decided {
-        let Some(count) = VoteCount::read(api, &proposal).await? else {
+        let Some((headline, count)) = CountView::read_among_many(api, &proposal).await? else {
             continue;
         };
         items.push(MinutesItem {
             id: *proposal.proposal_id,
             author: names.of(&proposal.author),
             closed_at: proposal.state.closed_at.map(Moment::from),
-            headline: Headline::new(&proposal, Some(&count)),
+            headline,
             description: Description::of(&proposal),
-            count: CountView::read(api, &proposal, &count).await?,
+            count,
             participants: Participants::read(api, &proposal).await?,
             entry: AuditEntry::read(api, &proposal).await?,
             title: proposal.core.title,

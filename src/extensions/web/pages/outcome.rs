@@ -3,13 +3,13 @@
 use aegis_answers::Extensible;
 use aegis_answers::proposals::Proposal;
 use aegis_explain::results::{brief_support, is_tie_approved};
-use aegis_explain::{ElectionOutcome, name_list, status_name};
+use aegis_explain::{DocumentEffect, ElectionOutcome, name_list, status_name};
 use aegis_language::{Text, ToText, t};
 use aegis_ledger::{Outcome, ProposalType, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::count::VoteCount;
+use super::count::{VoteCount, unless_unreadable};
 use crate::api::{Api, ApiError};
 use crate::moment::Moment;
 
@@ -124,12 +124,19 @@ impl Headline {
                 _ => mark.words = words,
             }
         }
-        let why = why(proposal, count).into_iter();
+        let why = why(proposal, count)
+            .into_iter()
+            .chain(DocumentEffect::warning_of(proposal));
         Self {
             mark,
             options,
             why: why.map(|why| why.sentence().figures()).collect(),
         }
+    }
+
+    /// Returns the sentences that give the reason for the outcome.
+    pub(super) fn into_reason(self) -> Text {
+        Text::paragraph(self.why)
     }
 }
 
@@ -176,7 +183,7 @@ fn why(proposal: &Proposal, count: Option<&VoteCount>) -> Vec<Text> {
                     true => t!("outcome-against-equal-tie"),
                     false => t!("outcome-against-equal-tie-does"),
                 });
-            let support = sides.map(brief_support);
+            let support = sides.and_then(brief_support);
             return support.into_iter().chain(tie).collect();
         }
         _ => return Vec::new(),
@@ -224,7 +231,7 @@ impl ProposalRow {
             let has_funded =
                 proposal.budget.is_some() && outcome_of(&proposal) == Some(Outcome::Approved);
             let count = match has_funded {
-                true => VoteCount::read(api, &proposal).await?,
+                true => unless_unreadable(VoteCount::read(api, &proposal).await)?.flatten(),
                 false => None,
             };
             rows.push(Self {

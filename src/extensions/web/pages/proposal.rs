@@ -4,11 +4,11 @@ use aegis_answers::proposals::Proposal;
 use aegis_answers::{Time, governance};
 use aegis_explain::ignored_delegations;
 use aegis_explain::meeting::meeting_rules;
-use aegis_explain::results::later_round;
+use aegis_explain::results::{later_round, present_rule};
 use aegis_explain::series::series_text;
 use aegis_explain::standing::early_end;
 use aegis_explain::{
-    OptionLabels, closed_round, refusal_sentence, rules, secret_warning, tie_rule,
+    DocumentEffect, OptionLabels, closed_round, refusal_sentence, rules, secret_warning, tie_rule,
 };
 use aegis_language::{Text, t};
 use aegis_ledger::{MeetingRules, ProposalType, Status, Terms};
@@ -174,6 +174,7 @@ pub(super) async fn page(
         let rules = rules(
             &voting.terms,
             state.counting.as_ref(),
+            present_rule(&proposal),
             progress.turnout.quorum_required,
         );
         page.rules = rules.into_iter().map(Text::figures).collect();
@@ -184,6 +185,9 @@ pub(super) async fn page(
             page.advice = AdviceView::read(api, &page.shell, *proposal.proposal_id).await;
         }
         page.add_ballot(api, &proposal, &voting.terms).await?;
+    } else {
+        page.remarks
+            .extend(DocumentEffect::warning_of(&proposal).map(Text::sentence));
     }
     let script = match page.ballot {
         Some(_) if page.shell.signs => Script::Reading,

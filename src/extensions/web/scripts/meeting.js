@@ -1,5 +1,6 @@
 // Signs the acts of a meeting, and the proposals that its pages have written, as pages/meetings/form.rs describes.
 
+import { parseExactly } from './digits.js';
 import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
 
@@ -38,7 +39,7 @@ function enableSigning(form) {
     showState(form, 'sending');
     const text = new FormData(form).get('document');
     const answer = await untilAnswered(form, client, () => (
-      text ? client.propose(JSON.parse(String(text)), { name, exact: true }) : sendAct(form, client)
+      text ? client.propose(parseExactly(String(text)), { name, exact: true }) : sendAct(form, client)
     ));
     isSending = false;
     if (answer !== undefined) {

@@ -1,5 +1,6 @@
 // Signs a proposal that its author has checked.
 
+import { parseExactly } from './digits.js';
 import { showState } from './reading.js';
 import { signingClient, untilAnswered } from './sending.js';
 import { showsSettings } from './settings.js';
@@ -29,7 +30,7 @@ function enableProposing(form, button) {
     showState(form, 'sending');
     const id = await untilAnswered(form, client, async () => (
       // A draft has its own name for this, which changes after each refusal.
-      client.propose(text, { name: draft ? (await client.get(`/drafts/${draft}`)).submission_id : name, exact: true })
+      client.propose(parseExactly(button.value), { name: draft ? (await client.get(`/drafts/${draft}`)).submission_id : name, exact: true })
     ));
     if (id) {
       location.replace(`/${id.proposal_id ?? id}`);

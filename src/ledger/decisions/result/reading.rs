@@ -92,6 +92,15 @@ struct WeightFields {
 }
 
 impl FullResult {
+    /// Returns `None` if voting never opened.
+    #[must_use]
+    pub fn tally_version(&self) -> Option<u32> {
+        let rules = ResultFields::<IgnoredAny>::read(self.as_canonical())
+            .ok()?
+            .rules?;
+        rules.tally_version.0.try_into().ok()
+    }
+
     /// Returns the number of counted voters, and of those who have voted `for`. Delegated votes are subtracted from both.
     pub(crate) fn voters(&self) -> serde_json::Result<(u64, u64)> {
         let fields: HeadFields = serde_json::from_str(self.as_canonical())?;

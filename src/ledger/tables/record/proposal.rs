@@ -12,7 +12,7 @@ use crate::tables::record::{Effect, LastCall, MeetingTerms};
 use crate::tables::table::Table;
 use crate::types::choice::{Alternative, Choice};
 use crate::types::codec;
-use crate::types::counting::{CountingSettings, LaterCounting};
+use crate::types::counting::{CountingSettings, LaterCounting, Majority};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, LogIndex, OptionId, Ordinal, ProposalNo};
 use crate::types::kinds::{Category, Method, Outcome, PowerSource, ProposalType};
 use crate::types::level::Level;
@@ -77,6 +77,7 @@ impl FrozenTerms {
     #[must_use]
     pub fn counts_abstentions(&self) -> bool {
         self.policy.counts_abstentions(self.method)
+            || self.counting.later.majority == Some(Majority::Present)
     }
 
     /// Whether the last ballot of a voter replaces the earlier ones.

@@ -170,6 +170,35 @@ fn a_withdrawal_keeps_the_notice_and_adds_no_candidate() {
 }
 
 #[test]
+fn numbers_in_labels_are_compared_as_each_level_does() {
+    for (label, copied, is_same_at_7, is_same_at_8) in [
+        ("9.42e-24", "9.42e-24", true, true),
+        ("9.42e-24", "9.419999999999998e-24", true, false),
+        ("9.42e-24", "9.420e-24", false, true),
+        ("25000000000000000001", "25000000000000000002", true, false),
+    ] {
+        for (level, is_same) in [(Level::Seven, is_same_at_7), (Level::Eight, is_same_at_8)] {
+            let mut room = Room::planned_in(
+                aegis_testkit::World::with_committee_at(level, 4).and_agents(5),
+                5,
+                &json!({}),
+            );
+            let mut submit = |options: &[&str], aegis: Value, label: &str| {
+                let mut document = room
+                    .world
+                    .motion(room.id, "Motion", &election(options, &aegis));
+                document["content"]["alternatives"] = json!(["LABEL", "Elm"]);
+                room.world
+                    .propose_signed(CHAIR, &document.to_string().replace("\"LABEL\"", label))
+            };
+            let no = submit(&["oak", "elm", "fir"], json!({}), label).unwrap();
+            let copy = submit(&["oak", "elm"], json!({"narrows": no.to_string()}), copied);
+            assert_eq!(copy.is_ok(), is_same, "{copied} at level {level}: {copy:?}");
+        }
+    }
+}
+
+#[test]
 fn the_chair_and_a_witness_record_one_lot_after_a_tie() {
     let (mut room, proposal) = running(&election(
         &["oak", "elm", "fir"],

@@ -470,6 +470,7 @@ count-with-gain = { $votes } (+{ $gained })
 count-share-voting-power = Share of the voting power
 count-count = The count of { $id }
 count-stage-index = Stage { $index }
+count-unreadable = This count cannot be read. The server's log has the reason.
 count-votes-count-only-quorum = Votes that count only for the quorum: { $left_out_count }
 count-how-votes-moved = How the votes moved
 count-how-votes-moved-from = How the votes moved from round to round. The table above has the same figures.
@@ -2400,6 +2401,12 @@ language-percent = { $number } %
 result-everybody-who-may = everybody who may vote must vote for it
 result-approved-approvals-needed = { $approved } approved; approvals needed: { $needed }
 result-needed = { $share } are needed
+result-present-voted = { $favour } of the { $all } present voted for it; { $needed }
+result-votes-needed = { $votes ->
+    [one] { $votes } is needed
+   *[other] { $votes } are needed
+  }
+result-approved-by-arbiter = The vote did not decide, and the arbiter approved it.
 result-is-needed-share = { $share } is needed
 result-nobody-voted-against = nobody voted for or against; { $needed }
 result-voted-abstentions-left-out = { $favour } of { $all } voted for it (abstentions left out); { $needed }
@@ -2477,10 +2484,17 @@ rules-if-there-no = { $rounds ->
    *[other] If there is no decision, everybody votes again, in up to { $rounds } rounds.
   }
 rules-passes-if-votes-against = It passes if { $share } of the votes for and against are for it.
+rules-passes-if-all-votes = It passes if { $share } of all votes, including abstentions, are for it.
+rules-passes-if-present = It passes if { $share } of all who are present or represented are for it.
+rules-who-is-present = That includes all who were there when voting opened, even if they abstain or do not vote, and all others who vote.
+rules-lead-needed = It also needs more votes for than against.
+rules-lead-enough = More votes for than against are also enough.
+rules-lead-enough-from-round = From round { $round } on, more votes for than against are also enough.
+rules-quorum-without-abstentions = Abstentions do not count for this quorum.
 rules-passes-only-if = It passes only if everybody who may vote is for it.
-rules-surer-you-more = The surer you are, the more your vote counts. A side needs { $share } of that weight.
+rules-surer-you-more = The surer you are, the more your vote counts.
 rules-you-share-your = You share your credits between the options. Four times as many credits count twice as much. The option with the most support wins.
-rules-you-spend-credits = You spend credits on a side. Four times as many credits count twice as much. It passes with { $share } of the support.
+rules-you-spend-credits = You spend credits on a side. Four times as many credits count twice as much.
 rules-option-most-votes-wins = The option with the most votes wins.
 rules-option-most-voters = The option that the most voters approve of wins.
 rules-option-wins-more = An option wins with more than half of the votes. Until one has that, the weakest option is eliminated, and its votes go to the next choice on each ballot.
@@ -2496,7 +2510,6 @@ rules-options-most-votes-elected = The { $seats } options with the most votes ar
 share-at-least = at least { $share }
 rules-win-option-needs = To win, an option needs more than half of the ballots that do not abstain.
 rules-win-option-needs-more = To win, an option needs more than half of all who are present or represented.
-rules-whoever-present-abstains = Whoever is present and abstains or does not vote counts against it.
 rules-if-option-none = If the option for none of them wins, the seat stays empty.
 
 ## safe
@@ -2687,7 +2700,7 @@ setting-votes-stop = The votes stop
 setting-answers = The answers are
 setting-importance = Importance
 setting-counting = Counting
-setting-needs-least = It needs, at least
+setting-threshold = Threshold
 setting-side-needs = A side needs
 setting-must-vote-least = Must vote, at least
 setting-missing-vote-counts-against = A missing vote counts against it as
@@ -2800,6 +2813,7 @@ standing-everybody-who-does = everybody who does not vote counts as a vote again
 standing-everybody-who-does-not = everybody who does not vote counts as half a vote against
 standing-everybody-who-does-not-vote = everybody who does not vote counts as { $share } of a vote against
 standing-approved-once-been-passing = It is approved once it has been passing for { $hold }.
+standing-absent-rounded = Their sum is rounded up to nine decimals.
 standing-approved-if-passing = It is approved if it is passing when voting ends.
 standing-approved-moment-unless = It is approved in a moment unless it stops passing.
 standing-approved-unless-stops-passing = It is approved { $when } unless it stops passing.

@@ -15,6 +15,7 @@ mod histories;
 mod leadership;
 mod liars;
 mod meetings;
+mod results;
 mod secret_votes;
 mod seeds;
 mod snapshots;

@@ -13,7 +13,9 @@ use aegis_testkit::room::rules_document;
 use aegis_testkit::{secret, sign_command};
 use serde_json::{Value, json};
 
-use crate::support::{HOUR_MS, assert_tables_agree, begun, minutes, seconds, set_seated};
+use crate::support::{
+    HOUR_MS, assert_tables_agree, begun, minutes, seconds, set_seated, verify_bundle, vote_secretly,
+};
 
 const CHAIR: u32 = 1;
 const MOTION: &str = "prop_2";
@@ -51,8 +53,8 @@ fn try_act(
     cluster.post(2, &format!("/meetings{path}"), &fields)
 }
 
-/// Opens a vote in which the chair is for the motion and one member against. Returns its terms and the meeting's id.
-fn tied_vote(cluster: &mut Cluster) -> (BallotTerms, Value) {
+/// Opens a vote with these settings, and returns the meeting's id.
+fn open_motion(cluster: &mut Cluster, present: u32, mut settings: Value) -> Value {
     cluster.cli_ok("space role a1 manager");
     cluster
         .post(
@@ -62,7 +64,9 @@ fn tied_vote(cluster: &mut Cluster) -> (BallotTerms, Value) {
         )
         .is(201);
     let terms = cluster.ballot(2, "prop_1");
-    cluster.approve(2, &terms);
+    for member in 1..=present {
+        cluster.vote(2, &terms, member, "for").is(201);
+    }
     cluster.certificate(2, "prop_1");
     // The time for appeals and the delay of the rules pass.
     for _ in 0..2 {
@@ -82,15 +86,16 @@ fn tied_vote(cluster: &mut Cluster) -> (BallotTerms, Value) {
         ("give_notice", "notice"),
         json!({"meeting": meeting, "proposals": [], "agenda": null}),
     );
+    settings["meeting"] = meeting.clone();
     let mut motion = json!({
         "title": "Motion", "description": "", "type": "decision", "content": {}, "voting_deadline": ends_at,
-        "metadata": {"aegis": {"meeting": meeting}},
+        "metadata": {"aegis": settings},
     });
     let digest = Digest::of(aegis_crypto::canonicalize(&motion.to_string(), 16).unwrap());
     let claims = json!({"aud": terms.aud, "sub": "a1", "digest": digest, "jti": "motion", "iat": cluster.now_ms() / 1_000});
     motion["signature"] = json!(jws::sign(Typ::PROPOSAL, &secret(CHAIR), &claims).unwrap());
     cluster.post(2, "/proposals", &motion).is(201);
-    for member in 1..=AGENTS {
+    for member in 1..=present {
         act(
             cluster,
             member,
@@ -104,6 +109,12 @@ fn tied_vote(cluster: &mut Cluster) -> (BallotTerms, Value) {
         ("open_vote", "votes"),
         json!({"meeting": meeting, "proposal": MOTION}),
     );
+    meeting
+}
+
+/// Opens a vote in which the chair is for the motion and one member against. Returns its terms and the meeting's id.
+fn tied_vote(cluster: &mut Cluster) -> (BallotTerms, Value) {
+    let meeting = open_motion(cluster, AGENTS, json!({}));
     let terms = cluster.ballot(2, MOTION);
     cluster.vote(2, &terms, CHAIR, "for").is(201);
     cluster.vote(2, &terms, 2, "against").is(201);
@@ -228,6 +239,51 @@ fn the_minutes_verify_although_the_committee_changes_during_a_vote() {
         said.contains("Motion") && said.contains("approved"),
         "{said}"
     );
+}
+
+#[test]
+fn half_of_those_present_reject_a_secret_motion_in_the_same_words_everywhere() {
+    const RULE: &str =
+        "It passes if more than half of all who are present or represented are for it.";
+    let cluster = &mut Cluster::with_committee();
+    cluster.start_all();
+    cluster.attest(6);
+    cluster.cli_ok("act allow-secret-votes");
+    let meeting = open_motion(
+        cluster,
+        6,
+        json!({"majority": "present", "results": "secret"}),
+    );
+    let page =
+        |cluster: &mut Cluster, path: &str| cluster.get_root(2, &format!("/{path}")).unwrap().text;
+    for ballot in [
+        page(cluster, MOTION),
+        cluster.cli_ok(&format!("proposals show {MOTION}")),
+    ] {
+        assert!(ballot.contains(RULE), "{ballot}");
+    }
+    for (voter, choice) in (1..).zip(["for", "for", "for", "against", "abstain"]) {
+        vote_secretly(cluster, voter, MOTION, choice);
+    }
+    call_last(cluster, &meeting, 1);
+    assert_eq!(cluster.certified(2, MOTION).outcome, Outcome::Rejected);
+    cluster.cli_ok(&format!("proposals bundle {MOTION} --out bundle"));
+    assert!(cluster.read("bundle").contains(r#""tally_version":"13""#));
+    for said in [
+        page(cluster, MOTION),
+        page(cluster, "minutes"),
+        page(
+            cluster,
+            &format!("meetings/{}/minutes", meeting.as_str().unwrap()),
+        ),
+        cluster.cli_ok(&format!("results {MOTION}")),
+        verify_bundle(cluster),
+    ] {
+        assert!(
+            said.contains(RULE) && said.contains("3 of the 6 present voted for it; 4 are needed"),
+            "{said}"
+        );
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Helpers that several scenarios share.
 
 use std::fs;
+use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 use std::time::Duration;
 
@@ -35,6 +36,16 @@ pub fn vote_of_an_hour(cluster: &mut Cluster) -> BallotTerms {
         cluster.vote(1, &terms, voter, "for").is(201);
     }
     terms
+}
+
+#[track_caller]
+pub fn vote_secretly(cluster: &mut Cluster, voter: u32, proposal: &str, choice: &str) {
+    let key = cluster.world.path("voter.pem");
+    fs::write(&key, aegis_testkit::secret(voter).to_pem().as_bytes()).unwrap();
+    fs::set_permissions(key, fs::Permissions::from_mode(0o600)).unwrap();
+    cluster.cli_ok(&format!(
+        "vote --agent a{voter} --key voter.pem {proposal} {choice}"
+    ));
 }
 
 /// Opens the data folder of a node that does not run.
@@ -100,8 +111,13 @@ pub fn assert_first_round_is_contested(cluster: &mut Cluster, proposal: &str) {
     cluster.cli_ok(&format!(
         "--endpoint {endpoint} proposals bundle {proposal} --round 1 --out bundle"
     ));
-    let said = cluster.cli_ok("verify --genesis c/genesis.json --bundle bundle");
+    let said = verify_bundle(cluster);
     assert!(said.contains("contested"), "{said}");
+}
+
+/// Checks the file `bundle` with both verifiers, and returns the output of `aegis verify`.
+#[track_caller]
+pub fn verify_bundle(cluster: &mut Cluster) -> String {
     let script = concat!(
         env!("CARGO_MANIFEST_DIR"),
         "/../../../examples/verify_bundle.py"
@@ -111,4 +127,5 @@ pub fn assert_first_round_is_contested(cluster: &mut Cluster, proposal: &str) {
     python.args(["-B", script, "c/genesis.json", "bundle"]);
     let output = python.current_dir(cluster.world.path("")).output().unwrap();
     assert!(output.status.success(), "{output:?}");
+    cluster.cli_ok("verify --genesis c/genesis.json --bundle bundle")
 }

@@ -18,7 +18,7 @@ use super::note::record_of;
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
-use crate::pages::count::{CountView, VoteCount};
+use crate::pages::count::CountView;
 use crate::pages::outcome::ProposalRow;
 use crate::pages::signed_form::refusal;
 use crate::people::Names;
@@ -46,7 +46,8 @@ struct MinutedVote {
     row: Vec<ProposalRow>,
     closed_at: Option<LedgerTime>,
     text: String,
-    count: Option<CountView>,
+    /// The reason for the outcome, and the count.
+    count: Option<(Text, CountView)>,
     remarks: Vec<Text>,
 }
 
@@ -114,12 +115,10 @@ async fn minuted(
     id: &str,
 ) -> Result<MinutedVote, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
-    let count = match VoteCount::read(api, &proposal).await? {
-        Some(count) if !count.results.hidden => {
-            Some(CountView::read(api, &proposal, &count).await?)
-        }
-        _ => None,
-    };
+    let count = CountView::read_among_many(api, &proposal)
+        .await?
+        .filter(|_| !proposal.state.hidden);
+    let count = count.map(|(headline, count)| (headline.into_reason(), count));
     let mut remarks = record_of(api, meeting, &proposal).await?;
     let reason = minutes.texts.iter().find(|text| text.subject == id);
     remarks.extend(reason.map(|reason| {

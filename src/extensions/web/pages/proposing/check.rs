@@ -2,11 +2,11 @@
 
 use aegis_answers::drafts::Draft;
 use aegis_answers::proposals::{DocumentOption, ProposalDraft};
-use aegis_crypto::{Digest, canonicalize};
-use aegis_explain::{rules, secret_warning, tier_text};
+use aegis_crypto::canonicalize;
+use aegis_explain::{passes_if, secret_warning, tier_text};
 use aegis_language::{Text, t};
 use aegis_ledger::{
-    AgentId, AnswerVisibility, Document, Level, Policy, Ratio, Refusal, RequiredTier, Terms,
+    AgentId, AnswerVisibility, CountingSettings, Document, Level, Policy, Refusal, RequiredTier,
 };
 use askama::Template;
 use jiff::Timestamp;
@@ -170,7 +170,7 @@ pub(super) async fn page(
         settings: settings.list(
             &names,
             shell.space(),
-            usual_rule(policy, counting.threshold),
+            usual_rule(policy, &counting, opening.level),
         ),
         warning: is_secret.then(secret_warning),
         tier: tier.map(|tier| tier_text(&tier, None)),
@@ -209,21 +209,10 @@ fn read_in_tier(text: String, tier: Option<&RequiredTier>) -> Result<(String, Do
 }
 
 /// Says how a policy decides a vote that has no method of its own.
-fn usual_rule(policy: &Policy, raised: Option<Ratio>) -> Text {
-    let terms = Terms {
-        policy: policy.to_canonical(),
-        method: policy.method.as_str().to_owned(),
-        threshold: raised.unwrap_or(policy.threshold).to_string(),
-        power: policy.power.as_str().to_owned(),
-        max_rounds: 1,
-        critical: false,
-        options: Vec::new(),
-        budget: 0,
-        electorate_root: Digest::ZERO,
-        deadline_ms: 0,
-        joint_key: None,
-    };
-    Text::paragraph(rules(&terms, None, 1))
+fn usual_rule(policy: &Policy, counting: &CountingSettings, level: Level) -> Text {
+    let threshold = counting.threshold.unwrap_or(policy.threshold);
+    let present = counting.later.majority.map(|_| level.present_rule());
+    passes_if(policy.requirement(policy.method, threshold, present))
 }
 
 fn options(options: &[DocumentOption], names: &Value) -> Vec<CheckedOption> {

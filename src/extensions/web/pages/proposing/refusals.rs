@@ -1,7 +1,7 @@
 //! Runs the ledger's checks on a new proposal, and says each refusal at the field that has caused it.
 
 use aegis_explain::time::duration;
-use aegis_explain::{category_name, share_text};
+use aegis_explain::{category_name, share_of_policy};
 use aegis_language::{Text, t};
 use aegis_ledger::{Category, Deadline, Document, LedgerTime, Level, Policy, Refusal};
 use jiff::Timestamp;
@@ -29,7 +29,7 @@ impl Opening<'_> {
                 field: "threshold",
                 text: t!(
                     "propose-you-can-only-ask-larger",
-                    share = share_text(policy.threshold)
+                    share = share_of_policy(policy)
                 ),
             });
         }

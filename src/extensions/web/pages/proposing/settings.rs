@@ -172,7 +172,7 @@ impl SettingRows<'_> {
             self.add_usual(t!("setting-counting"), rule);
         }
         self.election();
-        self.add_words(t!("setting-needs-least"), "metadata/aegis/threshold", share);
+        self.add_words(t!("setting-threshold"), "metadata/aegis/threshold", share);
         self.add_words(t!("setting-side-needs"), "consensus_threshold", share);
         if self.add_words(t!("setting-must-vote-least"), "quorum", share)
             && let Some((row, needed)) = self.rows.last_mut().zip(self.voters_needed.as_ref())
