@@ -24,7 +24,10 @@ BOTH_CLIENTS = """
     extensions::coauthors:: extensions::examples:: extensions::networks:: extensions::one_key:: extensions::pages::
     extensions::seal:: extensions::secret_voters:: extensions::tools::
 """
-SHELL_EXAMPLES = " committee::signers:: extensions::examples:: operations::disasters:: operations::guide:: "
+SHELL_EXAMPLES = """
+    committee::signers:: extensions::examples:: operations::disasters:: operations::guide::
+    operations::outputs::
+"""
 
 # These are the tools of scripts/deps, each with the tests that are skipped without it.
 TOOLS = {
@@ -48,7 +51,7 @@ TOOLS = {
         operations::emergencies:: operations::erasures:: operations::everything:: operations::guide::
         operations::zones:: project::compose:: project::installer:: packaging::the_units_work""",
     "iptables": "cluster::partitions:: operations::life::",
-    "jq": SHELL_EXAMPLES + "released::fifth:: extensions::pipelines::",
+    "jq": SHELL_EXAMPLES + "released::fifth:: extensions::pipelines:: cluster::pipes::",
     "kill": "aegis::",
     "mkfs.ext4": "survival::a_power_loss",
     "node": BOTH_CLIENTS + "browsers_that_type_at_the_same_time",

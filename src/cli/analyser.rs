@@ -23,12 +23,14 @@ use aegis_ledger::{Act, AgentId, Ppb, ProposalNo, Status};
 use clap::Args;
 use futures::stream::{self, StreamExt as _};
 use reqwest::Url;
+use serde_json::json;
 
 use crate::connection::chat::{ChatModel, ModelError, ModelUnavailable};
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::connection::waiting;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 use crate::voter::acts;
 use answer::{score, why_unjudged};
 
@@ -59,9 +61,8 @@ pub(crate) struct AnalyserArgs {
     /// A file with the endpoint's bearer token (0600)
     #[arg(long, value_name = "FILE")]
     api_key_file: Option<PathBuf>,
-    /// How long to wait for an answer of the model, in seconds
-    #[arg(long, value_name = "SECONDS", default_value_t = 120,
-          value_parser = clap::value_parser!(u64).range(1..=600))]
+    /// How long to wait for an answer of the model, in seconds or like 2m
+    #[arg(long, seconds(1..=600), default_value_t = 120)]
     patience: u64,
     /// Read the ballots that exist now, then exit; the exit code is 1 if some reasons were skipped
     #[arg(long)]
@@ -134,7 +135,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AnalyserArgs) -> Resul
                 context.console.note(format_args!(
                     "{away}; next attempt in {} s",
                     pause.as_secs()
-                ))?;
+                ));
                 tokio::time::sleep(pause).await;
             }
             None if !all_read => {}
@@ -174,7 +175,7 @@ impl ReadingProgress {
             self.passed_over += closed;
             context.console.note(format_args!(
                 "skipped {closed} reasons: voting closed before the model had read them"
-            ))?;
+            ));
         }
         for no in open {
             if !self.read_proposal(client, no).await? {
@@ -245,7 +246,8 @@ impl ReadingProgress {
                         reason.proposal,
                         reason.voter,
                         why_unjudged(&why)
-                    ))
+                    ));
+                    Ok(())
                 }
             };
             if let Err(failure) = reported {
@@ -306,12 +308,16 @@ async fn tell(
         score,
     });
     match acts::give(context, client, by, act).await {
-        Err(failure) if failure.refusal() == Some(NO_BALLOT) => context.console.note(failure),
+        Err(failure) if failure.refusal() == Some(NO_BALLOT) => {
+            context.console.note(failure);
+            Ok(())
+        }
         given => {
             given?;
-            context
-                .console
-                .line(format_args!("{proposal} {voter} {score}"))
+            context.console.show(
+                &json!({"proposal_id": proposal.to_string(), "voter": voter, "score": score}),
+                format_args!("{proposal} {voter} {score}"),
+            )
         }
     }
 }

@@ -33,7 +33,7 @@ use std::process::ExitCode;
 use clap::FromArgMatches as _;
 use clap::parser::ValueSource;
 
-use args::Args;
+use args::{Args, CliCommand};
 use connection::context::{Context, GlobalOption};
 use operator::serve::{self, ServeLine};
 use terminal::console::Console;
@@ -53,49 +53,31 @@ pub fn main() -> ExitCode {
     run(std::env::args_os(), Console::standard()).into()
 }
 
-fn run(words: impl IntoIterator<Item = OsString>, mut console: Console) -> Exit {
+fn run(words: impl IntoIterator<Item = OsString>, console: Console) -> Exit {
     let words: Vec<OsString> = words.into_iter().collect();
     if let Some(mut line) = ServeLine::read(&words) {
-        let context = Context::new(console, &mut line.global);
-        return carry_out(context, |context| serve::run(context, &line.serve));
+        let mut context = Context::new(console, &mut line.global);
+        let ended = serve::run(&mut context, &line.serve);
+        return context.console.finish(ended);
     }
     let mut args = match read(words) {
         Ok(args) => args,
-        Err(error) => return explain(&error, &mut console),
+        Err(error) => return explain(&error, console),
     };
-    let context = Context::new(console, &mut args.global);
-    carry_out(context, |context| {
-        for option in args
-            .command
-            .ignored_options()
-            .iter()
-            .filter(|it| context.global.typed.contains(it))
-        {
-            context.console.warn(format_args!(
-                "--{} has no effect on this command",
-                option.name()
-            ))?;
-        }
-        args.command.run(context)?;
-        context.warn_of_ignored_format()
-    })
-}
-
-fn carry_out(
-    mut context: Context<'_>,
-    command: impl FnOnce(&mut Context<'_>) -> Result<(), Failure>,
-) -> Exit {
-    match command(&mut context) {
-        Ok(()) => Exit::Done,
-        Err(failure) => {
-            let text = failure.to_string();
-            if !text.is_empty() && context.console.note(format_args!("error: {text}")).is_err() {
-                // Standard error is closed, so only the exit code can report the failure.
-                return failure.exit();
-            }
-            failure.exit()
-        }
+    let mut context = Context::new(console, &mut args.global);
+    for option in args
+        .command
+        .ignored_options()
+        .iter()
+        .filter(|it| context.global.typed.contains(it))
+    {
+        context.console.warn(format_args!(
+            "--{} has no effect on this command",
+            option.name()
+        ));
     }
+    let ended = args.command.run(&mut context);
+    context.console.finish(ended)
 }
 
 fn read(words: impl IntoIterator<Item = OsString>) -> Result<Args, clap::Error> {
@@ -106,26 +88,28 @@ fn read(words: impl IntoIterator<Item = OsString>) -> Result<Args, clap::Error> 
     let is_typed =
         |option: &GlobalOption| matches.value_source(&option.name().replace('-', "_")) == typed;
     args.global.typed = GlobalOption::ALL.into_iter().filter(is_typed).collect();
+    if let (CliCommand::Verify(verify), Some((_, matches))) =
+        (&mut args.command, matches.subcommand())
+    {
+        verify.prefer_typed_anchor(matches);
+    }
     Ok(args)
 }
 
 /// Prints clap's text: help and the version to standard output, usage errors to standard error.
-fn explain(error: &clap::Error, console: &mut Console) -> Exit {
+fn explain(error: &clap::Error, mut console: Console) -> Exit {
     let text = if console.out_is_terminal() {
         error.render().ansi().to_string()
     } else {
         error.render().to_string()
     };
     let text = text.trim_end();
-    let (shown, exit) = if error.use_stderr() {
-        (console.note(text), Exit::Usage)
-    } else {
-        (console.line(text), Exit::Done)
-    };
-    match shown {
-        Ok(()) => exit,
-        Err(failure) => failure.exit(),
+    if error.use_stderr() {
+        console.note(text);
+        return console.finish(Err(Failure::quiet(Exit::Usage)));
     }
+    console.line(text);
+    console.finish(Ok(()))
 }
 
 #[cfg(test)]

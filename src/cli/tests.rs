@@ -567,4 +567,5 @@ fn a_token_file_that_others_may_read_is_refused() {
     assert!(err.contains("chmod 600"), "{err}");
 }
 
+mod every_command;
 mod reference;

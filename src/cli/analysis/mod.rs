@@ -170,9 +170,12 @@ async fn note_deleted_ballots(context: &mut Context<'_>, client: &Client) -> Res
         .sum::<u64>()
     {
         0 => Ok(()),
-        count => context.console.note(format_args!(
-            "decisions whose ballots were deleted are left out; there are {count}"
-        )),
+        count => {
+            context.console.note(format_args!(
+                "decisions whose ballots were deleted are left out; there are {count}"
+            ));
+            Ok(())
+        }
     }
 }
 
@@ -183,7 +186,7 @@ async fn show(
     count: usize,
 ) -> Result<(), Failure> {
     if context.wants_json() {
-        return context.show_json(&what.ask(client, count).await?);
+        return context.console.json_answer(&what.ask(client, count).await?);
     }
     let text = match what {
         VoterAnalysis::Summary(compared) => {
@@ -229,7 +232,8 @@ async fn show(
             lines("", &figures).join("\n")
         }
     };
-    context.console.line(text)
+    context.console.line(text);
+    Ok(())
 }
 
 impl VoterAnalysis {

@@ -31,10 +31,9 @@ pub(super) async fn run(
     proposals: Option<usize>,
 ) -> Result<(), Failure> {
     let answer = client.outcomes(args.by, proposals).await?;
-    match context.wants_json() {
-        true => context.show_json(&answer.raw),
-        false => context.console.line(render(&answer.value, args.by)),
-    }
+    context
+        .console
+        .show_answer(&answer.raw, render(&answer.value, args.by))
 }
 
 fn render(outcomes: &DecisionOutcomes, by: OutcomeGrouping) -> String {

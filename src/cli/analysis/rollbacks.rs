@@ -49,7 +49,7 @@ impl RollbackArgs {
                 let rollback = propose_rollback(client, &author, target).await?;
                 context
                     .console
-                    .note(format_args!("Proposed {rollback} to roll back {target}."))?;
+                    .note(format_args!("Proposed {rollback} to roll back {target}."));
                 entry.insert(rollback);
             }
             decision.rollback_id = proposed.get(&target).copied();

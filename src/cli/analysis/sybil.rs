@@ -60,10 +60,7 @@ pub(super) async fn newcomers(
     args.rollbacks
         .propose(context, client, tipped.collect())
         .await?;
-    match context.wants_json() {
-        true => context.console.json(&found),
-        false => context.console.line(render_groups(&found)),
-    }
+    context.console.show(&found, render_groups(&found))
 }
 
 /// Counts the newest `proposals` decisions again, or all of them.
@@ -85,12 +82,9 @@ pub(super) async fn tipped(
     let mut found = read_tipped(client, &agents, proposals.unwrap_or(usize::MAX)).await?;
     let tipped = found.influence.tipped.iter_mut().collect();
     args.rollbacks.propose(context, client, tipped).await?;
-    if context.wants_json() {
-        return context.console.json(&found);
-    }
     let mut parts = vec![render_influence(&found.influence, found.analysed)];
     parts.extend(next_step(found.influence.tipped.iter()));
-    context.console.line(parts.join("\n\n"))
+    context.console.show(&found, parts.join("\n\n"))
 }
 
 /// Reads pages until `count` decisions are counted, and joins them.

@@ -130,16 +130,16 @@ async fn prove_entry(
     expect_root("the root", found.root, root)?;
     let proof = &found.proof;
     merkle::verify_inclusion(&leaf, entry, found.size, proof, &found.root).map_err(negative)?;
-    if context.wants_json() {
-        return context.show_json(&found.raw);
-    }
-    context.console.line(format_args!(
-        "entry {entry} ({}) with hash {} is in the audit log of {} entries with the root {}",
-        plain(&shown.kind),
-        shown.hash,
-        found.size,
-        found.root
-    ))
+    context.console.show_answer(
+        &found.raw,
+        format_args!(
+            "entry {entry} ({}) with hash {} is in the audit log of {} entries with the root {}",
+            plain(&shown.kind),
+            shown.hash,
+            found.size,
+            found.root
+        ),
+    )
 }
 
 /// Fetches the consistency proof of two sizes of the log, and verifies it.
@@ -154,10 +154,7 @@ async fn prove_growth(
     expect_root("the newer root", found.to_root, to_root)?;
     let (older, newer) = (&found.from_root, &found.to_root);
     merkle::verify_consistency(from, older, found.to, newer, &found.proof).map_err(negative)?;
-    if context.wants_json() {
-        return context.show_json(&found.raw);
-    }
-    context.console.line(format_args!(
+    context.console.show_answer(&found.raw, format_args!(
         "the audit log of {} entries with the root {newer}\nbegins with the {from} entries of the root {older}",
         found.to
     ))
@@ -188,20 +185,20 @@ fn expect_root(what: &str, found: Digest, expected: Option<Digest>) -> Result<()
 }
 
 fn report(context: &mut Context<'_>, chain: VerifiedAuditLog, how: &str) -> Result<(), Failure> {
-    if context.wants_json() {
-        let verdict = json!({"valid": true, "entries": chain.entries, "head": chain.head});
-        return context.console.json(&verdict);
-    }
     let age = chain.found.map(|found| chain.entries.saturating_sub(found));
     let age = match age {
         None | Some(0) => String::new(),
         Some(1) => "; 1 entry is newer than your head".to_owned(),
         Some(age) => format!("; {age} entries are newer than your head"),
     };
-    context.console.line(format_args!(
-        "the audit log is valid: {} entries, head {} ({how}){age}",
-        chain.entries, chain.head
-    ))
+    let verdict = json!({"valid": true, "entries": chain.entries, "head": chain.head});
+    context.console.show(
+        &verdict,
+        format_args!(
+            "the audit log is valid: {} entries, head {} ({how}){age}",
+            chain.entries, chain.head
+        ),
+    )
 }
 
 fn negative(error: impl Into<anyhow::Error>) -> Failure {
@@ -293,7 +290,7 @@ async fn export(
     let mut stream = client.export_audit().await?;
     let Some(path) = out else {
         while let Some(piece) = stream.next().await? {
-            context.console.raw(&piece)?;
+            context.console.deliver_bytes(&piece)?;
         }
         return Ok(());
     };

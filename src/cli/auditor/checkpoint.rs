@@ -40,36 +40,27 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &CheckpointArgs) -> Res
     let client = context.client()?;
     if !args.witness.is_empty() {
         let note = witness::cosign(&client, &args.witness).await?.to_text();
-        return if context.wants_json() {
-            context.console.json(&json!({"note": note}))
-        } else {
-            context.console.raw(note.as_bytes())
-        };
+        return context.console.deliver(&json!({"note": note}), &note);
     }
     let note = client.checkpoint().await?;
     let text = String::from_utf8_lossy(&note).into_owned();
     let Some(epochs) = epochs else {
-        return if context.wants_json() {
-            context.console.json(&json!({"note": text}))
-        } else {
-            context.console.raw(&note)
-        };
+        return context.console.deliver(&json!({"note": text}), &note);
     };
     let found = check_checkpoint(&epochs, &note)?;
-    if context.wants_json() {
-        return context.console.json(&json!({
-            "valid": true, "note": text, "size": found.size, "root": found.root,
-            "incarnation": found.incarnation, "epoch": found.epoch, "ordinal": found.ordinal,
-            "chain": found.chain,
-            "signers": found.signers.iter().map(|(_, name)| name).collect::<Vec<_>>(),
-        }));
-    }
-    context.console.raw(&note)?;
+    let verified = json!({
+        "valid": true, "note": text, "size": found.size, "root": found.root,
+        "incarnation": found.incarnation, "epoch": found.epoch, "ordinal": found.ordinal,
+        "chain": found.chain,
+        "signers": found.signers.iter().map(|(_, name)| name).collect::<Vec<_>>(),
+    });
+    context.console.deliver(&verified, &note)?;
     context.console.note(format_args!(
         "the checkpoint is valid: {} entries under root {}, up to closing {}, signed by {}",
         found.size,
         found.root,
         found.ordinal,
         found.signed_by()
-    ))
+    ));
+    Ok(())
 }

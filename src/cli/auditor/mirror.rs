@@ -17,12 +17,14 @@ use aegis_mirror::{
 use clap::{Args, Subcommand};
 use ipnet::IpNet;
 use jiff::Timestamp;
+use serde_json::json;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use crate::connection::context::Context;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 use crate::terminal::stop::StopSignals;
 
 const DEFAULT_DIR: &str = "mirror";
@@ -50,7 +52,7 @@ pub(crate) struct MirrorArgs {
     #[command(subcommand)]
     command: Option<MirrorCommand>,
     /// The cluster's genesis document, from someone you trust
-    #[arg(long, value_name = "FILE", env = "AEGIS_GENESIS", required = true)]
+    #[arg(genesis(), required = true)]
     genesis: Option<PathBuf>,
     /// The nodes to copy from, or a mirror that you trust, separated by commas. They decide what is public and what is
     /// erased
@@ -158,9 +160,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: MirrorArgs) -> Result<(
         return finish_once(context, &reporter.mirror.status(), synced);
     };
     let address = listener.local_addr().map_err(Failure::failed)?;
-    context
-        .console
-        .line(format_args!("serving on http://{address}"))?;
+    context.console.show(
+        &json!({"url": format!("http://{address}")}),
+        format_args!("serving on http://{address}"),
+    )?;
     let serving = aegis_mirror::serve(mirror.handle(), listener, args.trusted_proxy, stop);
     let running = async { tokio::join!(mirror.follow(), serving).0 };
     reporter
@@ -173,7 +176,7 @@ async fn listen(console: &mut Console, address: SocketAddr) -> Result<TcpListene
     if let Err(error) = open_files::raise_limit() {
         console.note(format_args!(
             "warning: cannot raise the limit of open files: {error}"
-        ))?;
+        ));
     }
     let unusable = Failure::context(format!("cannot listen on {address}"));
     let listener = TcpListener::bind(address).await;
@@ -225,17 +228,16 @@ fn finish_once(
     status: &MirrorStatus,
     synced: Result<(), MirrorError>,
 ) -> Result<(), Failure> {
-    if context.wants_json() {
-        context.console.json(status)?;
-    } else if synced.is_ok() || status.closings.total() > 0 {
-        context.console.line(summary(status))?;
+    context.console.json(status)?;
+    if synced.is_ok() || status.closings.total() > 0 {
+        context.console.line(summary(status));
     }
     let is_about_copy = |alarm: &&MirrorAlarm| alarm.kind != MirrorAlarmKind::SyncFailing;
     for alarm in status.alarms.iter().filter(is_about_copy) {
-        context.console.note(alarm_line(alarm, status))?;
+        context.console.note(alarm_line(alarm, status));
     }
     for warning in peer_warnings(status) {
-        context.console.note(warning)?;
+        context.console.note(warning);
     }
     let is_critical = status.alarms.iter().any(MirrorAlarm::is_critical);
     match (synced.map_err(failure), is_critical) {
@@ -330,7 +332,7 @@ impl MirrorReporter {
         let mut work = pin!(work);
         loop {
             let ended = match self.mirror.progress().filter(|it| it.done < it.total) {
-                Some(step) => self.show_step(console, step, work.as_mut()).await?,
+                Some(step) => self.show_step(console, step, work.as_mut()).await,
                 None if reports_changes && !self.stop.is_cancelled() => {
                     self.report_changes(console)?;
                     self.pause(work.as_mut()).await
@@ -349,20 +351,20 @@ impl MirrorReporter {
         console: &mut Console,
         step: SyncProgress,
         mut work: impl Future<Output = T> + Unpin,
-    ) -> Result<Option<T>, Failure> {
+    ) -> Option<T> {
         let (mut bar, mut ended) = (console.progress(step.what, step.total), None);
         let is_same = |now: &SyncProgress| (now.what, now.total) == (step.what, step.total);
         while ended.is_none()
             && let Some(now) = self.mirror.progress().filter(is_same)
         {
-            bar.at(now.done)?;
+            bar.at(now.done);
             ended = self.pause(&mut work).await;
         }
         match self.mirror.status().sync_error {
-            None => bar.at(step.total)?,
-            Some(_) => console.note("")?,
+            None => bar.at(step.total),
+            Some(_) => console.note(""),
         }
-        Ok(ended)
+        ended
     }
 
     /// Waits a moment. Returns the result of `work` if it ends.
@@ -381,7 +383,7 @@ impl MirrorReporter {
         if self.summary.0 != status.synced_at {
             let line = summary(&status);
             if line != self.summary.1 {
-                console.line(&line)?;
+                console.show(&status, &line)?;
             }
             self.summary = (status.synced_at, line);
         }
@@ -394,7 +396,7 @@ impl MirrorReporter {
             .chain(peer_warnings(&status))
             .collect();
         for line in lines.iter().filter(|line| !self.lines.contains(line)) {
-            console.note(line)?;
+            console.note(line);
         }
         self.lines = lines;
         Ok(())
@@ -407,8 +409,10 @@ fn forget(
     proposal: ProposalNo,
     incarnation: Option<u64>,
 ) -> Result<(), Failure> {
-    let outcome = aegis_mirror::forget(dir, proposal, incarnation);
-    console.line(match outcome.map_err(Failure::failed)? {
+    let outcome = aegis_mirror::forget(dir, proposal, incarnation).map_err(Failure::failed)?;
+    let forgotten =
+        json!({"proposal_id": proposal.to_string(), "removed": outcome == ForgetOutcome::Removed});
+    console.show(&forgotten, match outcome {
         ForgetOutcome::Removed => format!("Removed the text and the ballots of {proposal}. Its certificate stays."),
         ForgetOutcome::NotCopied if incarnation.is_some() => format!("This incarnation has no decision about {proposal}."),
         ForgetOutcome::NotCopied => format!("The copy has no decision about {proposal}, and will never fetch its text."),

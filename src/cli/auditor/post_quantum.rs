@@ -37,7 +37,7 @@ pub(crate) async fn print_anchor(
         client.start_post_quantum().await?;
         context
             .console
-            .note("from now on, the seats also sign checkpoints with ML-DSA-44")?;
+            .note("from now on, the seats also sign checkpoints with ML-DSA-44");
     }
     let (text, anchor) = signed_list(context, client).await?;
     match epochs {
@@ -46,10 +46,7 @@ pub(crate) async fn print_anchor(
             .map_err(checkpoint_failure)?,
         None => context
             .console
-            .note("the keys are taken on trust from the node; --genesis verifies them")?,
-    }
-    if !context.wants_json() {
-        return context.console.raw(text.as_bytes());
+            .note("the keys are taken on trust from the node; --genesis verifies them"),
     }
     let list = anchor.list();
     let keys: Vec<_> = list
@@ -59,7 +56,7 @@ pub(crate) async fn print_anchor(
         .collect();
     let json =
         json!({"epoch": list.epoch(), "quorum": list.quorum(), "keys": keys, "anchor": text});
-    context.console.json(&json)
+    context.console.deliver(&json, &text)
 }
 
 /// Waits for a signed list with the keys of all seats that are running. An anchor that lacks one of them would tolerate

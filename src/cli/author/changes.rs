@@ -79,7 +79,10 @@ pub(super) async fn check(
 ) -> Result<(), Failure> {
     let effect = DocumentEffect::of(document, None);
     match (&effect, effect.remark()) {
-        (DocumentEffect::Outside { .. }, Some(remark)) => console.warn(remark),
+        (DocumentEffect::Outside { .. }, Some(remark)) => {
+            console.warn(remark);
+            Ok(())
+        }
         (DocumentEffect::Change { content, .. }, _)
             if content.contains_key(SIGNING_KEY_PARAMETER) =>
         {

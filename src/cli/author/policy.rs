@@ -35,33 +35,20 @@ pub(crate) enum PolicyCommand {
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &PolicyCommand) -> Result<(), Failure> {
     let client = context.client()?;
-    let text = match command {
+    match command {
         PolicyCommand::List => {
             let answer = client.policies().await?;
-            if context.wants_json() {
-                return context.show_json(&answer.raw);
-            }
-            list(
-                &answer
-                    .policies
-                    .iter()
-                    .map(rules_by_name)
-                    .collect::<Vec<_>>(),
-            )
-            .to_string()
+            let policies: Vec<_> = answer.policies.iter().map(rules_by_name).collect();
+            context.console.show_answer(&answer.raw, list(&policies))
         }
         PolicyCommand::Show { name } => {
             let answer = client.read(&POLICY.of(name)).await?;
-            if context.wants_json() {
-                return context.show_json(&answer.raw);
-            }
-            show(&rules_by_name(&answer))
+            context
+                .console
+                .show_answer(&answer.raw, show(&rules_by_name(&answer)))
         }
-        PolicyCommand::Upgrade { author, open } => {
-            return upgrade(context, &client, author, *open).await;
-        }
-    };
-    context.console.line(text)
+        PolicyCommand::Upgrade { author, open } => upgrade(context, &client, author, *open).await,
+    }
 }
 
 /// The rules of a policy, under the names that authors write.
@@ -91,10 +78,13 @@ async fn upgrade(
     let mut newer = Policy::all_first(known);
     newer.retain(|policy| level.older_policies.contains(&policy.name));
     if newer.is_empty() {
-        return context.console.line(format_args!(
-            "All default policies belong to the cluster's level, which is {}.",
-            level.number
-        ));
+        return context.console.show(
+            &json!({"proposal_id": null, "level": level.number}),
+            format_args!(
+                "All default policies belong to the cluster's level, which is {}.",
+                level.number
+            ),
+        );
     }
     let names: Vec<_> = newer.iter().map(|policy| policy.name.as_str()).collect();
     let names = names.join(", ");
@@ -106,14 +96,11 @@ async fn upgrade(
         "open": open,
     });
     let answer = author.submit(client, &document.to_string()).await?;
-    if context.wants_json() {
-        return context.show_json(&answer.raw);
-    }
     let id = answer.proposal_id;
-    context.console.line(format_args!(
-        "{id} {}: {names}",
-        plain(&answer.status.to_string())
-    ))
+    context.console.show_answer(
+        &answer.raw,
+        format_args!("{id} {}: {names}", plain(&answer.status.to_string())),
+    )
 }
 
 /// Formats a rule of a policy.

@@ -238,7 +238,7 @@ async fn save(
 ) -> Result<(), Failure> {
     let Some(out) = destination.out.as_deref() else {
         while let Some(piece) = stream.next().await? {
-            context.console.raw(&piece)?;
+            context.console.deliver_bytes(&piece)?;
         }
         return Ok(());
     };
@@ -295,7 +295,7 @@ async fn save_decision_file(
     download::save(&mut stream, &bundle).await?;
     let text = verify::decision_file(&mut context.console, &bundle, foundings)?.to_text();
     let Some(out) = destination.out.as_deref() else {
-        return context.console.raw(text.as_bytes());
+        return context.console.deliver_bytes(text.as_bytes());
     };
     secret::create_public(out, text.as_bytes()).map_err(Failure::failed)?;
     let bytes = u64::try_from(text.len()).unwrap_or(u64::MAX);
@@ -313,12 +313,10 @@ fn tell_saved(
     bytes: u64,
     hint: impl FnOnce(&str) -> String,
 ) -> Result<(), Failure> {
-    if context.wants_json() {
-        return context.console.json(&json!({"file": out, "bytes": bytes}));
-    }
-    context
-        .console
-        .line(hint(&quoted(&out.display().to_string())))
+    context.console.show(
+        &json!({"file": out.to_string_lossy(), "bytes": bytes}),
+        hint(&quoted(&out.display().to_string())),
+    )
 }
 
 async fn list(
@@ -339,12 +337,12 @@ async fn list(
         .read(&list.with_some("cursor", args.cursor.as_deref()))
         .await?;
     if context.wants_json() {
-        return context.show_json(&answer.raw);
+        return context.console.json_answer(&answer.raw);
     }
     let page = answer.value;
     context
         .console
-        .line(render(&page.proposals, Timestamp::now()))?;
+        .line(render(&page.proposals, Timestamp::now()));
     let secret = page
         .proposals
         .iter()
@@ -356,21 +354,18 @@ async fn list(
         let ids = secret.join(", ");
         context
             .console
-            .note(format_args!("the votes on {ids} are {SECRET_VOTE}"))?;
+            .note(format_args!("the votes on {ids} are {SECRET_VOTE}"));
     }
     if let Some(cursor) = page.next_cursor {
         context.console.note(format_args!(
             "there are more proposals; list them with --cursor {cursor}"
-        ))?;
+        ));
     }
     Ok(())
 }
 
 async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> Result<(), Failure> {
     let answer = client.rounds(proposal).await?;
-    if context.wants_json() {
-        return context.show_json(&answer.raw);
-    }
     let mut table = TextTable::new(&[
         ">ROUND",
         "OUTCOME",
@@ -409,7 +404,7 @@ async fn rounds(context: &mut Context<'_>, client: &Client, proposal: &str) -> R
             &voters.join(", "),
         ]);
     }
-    context.console.line(table)
+    context.console.show_answer(&answer.raw, table)
 }
 
 fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {

@@ -139,7 +139,7 @@ impl Author {
             Ok(answer) => return Ok(answer),
             Err(failure) => TieredDocument::after(client, failure, document).await?,
         };
-        console.note(tiered.note)?;
+        console.note(tiered.note);
         *document = tiered.text;
         Ok(self.send(client, document).await?)
     }
@@ -294,7 +294,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     if args.print {
         let document = canonical(&text)?;
         check(&text, &document).map_err(Failure::failed)?;
-        return context.console.line(printed(&document)?);
+        return context.console.deliver_bytes(printed(&document)? + "\n");
     }
     let client = context.client()?;
     args.settings.check_level(&client, &settings).await?;
@@ -307,34 +307,33 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: ProposeArgs) -> Res
     let receipt = submitted.map_err(|failure| {
         let found = canonical(&text).map(|document| check(&text, &document));
         match (failure.refusal(), found) {
-            (Some(_), Ok(Err(refusal))) => Failure::new(failure.exit(), refusal),
+            (Some(_), Ok(Err(refusal))) => {
+                Failure::new(failure.exit(), refusal).with_problem(failure.problem().cloned())
+            }
             _ => failure,
         }
     })?;
     let id = receipt.proposal_id.to_string();
     if let Some(warning) = utc_warning(&settings, &TimeZone::system(), now) {
-        context.console.note(warning)?;
+        context.console.note(warning);
     }
     if args.settings.is_secret() {
         let console = &mut context.console;
-        console.note(format_args!("the vote is {SECRET_VOTE}"))?;
-        steps::warn_about_secret_vote(console, &client, &id).await?;
-    }
-    if context.wants_json() {
-        return context.show_json(&receipt.raw);
+        console.note(format_args!("the vote is {SECRET_VOTE}"));
+        steps::warn_about_secret_vote(console, &client, &id).await;
     }
     if args.quiet {
-        return context.console.line(id);
+        return context.console.show_answer(&receipt.raw, id);
     }
     context.console.line(format_args!(
         "{id} {}\ndigest {}",
         plain(&receipt.status.to_string()),
         receipt.digest
-    ))?;
-    match describe_opening(&settings) {
-        Some(told) => context.console.line(told),
-        None => Ok(()),
+    ));
+    if let Some(told) = describe_opening(&settings) {
+        context.console.line(told);
     }
+    context.console.json_answer(&receipt.raw)
 }
 
 /// Checks a document like the ledger does. An error names the position in `text`, which the author has written. White

@@ -4,6 +4,7 @@ use aegis_answers::cluster::LevelUnknown;
 use aegis_answers::{ItemRefused, ProblemDocument};
 use aegis_client::{ClientError, CommandKeyError, ProposingError, TrustError};
 use jiff::Timestamp;
+use serde_json::json;
 
 use crate::connection::verification::VerifiedFiles;
 use crate::terminal::failure::{Exit, Failure};
@@ -37,7 +38,11 @@ impl From<ClientError> for Failure {
                 let (verified, genesis) = (bundle.as_path(), Some(genesis.as_path()));
                 VerifiedFiles { verified, genesis }.failure(*source)
             }
-            ClientError::Unreported(error) => error.into(),
+            ClientError::Refused(ref problem) | ClientError::Unserved { ref problem, .. } => {
+                let problem = json!(problem);
+                Self::of_request(error).with_problem(Some(problem))
+            }
+            ClientError::ItemRefused(error) => error.into(),
             error => Self::of_request(error),
         }
     }
@@ -133,7 +138,8 @@ impl Failure {
 
 impl From<ItemRefused> for Failure {
     fn from(error: ItemRefused) -> Self {
-        Self::failed(error)
+        let problem = json!({"code": error.code, "detail": error.detail});
+        Self::failed(error).with_problem(Some(problem))
     }
 }
 

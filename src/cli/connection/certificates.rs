@@ -92,9 +92,10 @@ pub(crate) async fn warn_of_valid(
         Ok(found) => found,
         // The user may be allowed to remove an agent, but not to read proposals.
         Err(error) => {
-            return context.console.note(format_args!(
+            context.console.note(format_args!(
                 "cannot list the SSH certificates of {agent}: {error}"
             ));
+            return Ok(());
         }
     };
     found.iter().filter(|it| it.login.is_some()).try_for_each(|IssuedCertificate { id, signer, until, .. }| {
@@ -102,6 +103,7 @@ pub(crate) async fn warn_of_valid(
             "{agent} can log in with the SSH certificate {id} until {}; to shut it out: aegis signer certificates {signer} \
              --revocation-list FILE",
             local(*until)
-        ))
+        ));
+        Ok(())
     })
 }

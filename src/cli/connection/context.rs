@@ -3,12 +3,11 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use aegis_answers::{Page, Target};
+use aegis_client::Client;
 use aegis_client::others::is_loopback;
-use aegis_client::{Client, NodeAnswer};
 use aegis_files::secret;
 use aegis_ledger::Name;
 use aegis_node::folder::AUTHORITY;
@@ -18,6 +17,7 @@ use serde_json::value::RawValue;
 
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 
 pub(crate) const DEFAULT_ENDPOINT: &str = "http://127.0.0.1:8003";
 
@@ -50,9 +50,14 @@ pub(crate) struct Global {
     /// The format of results: tables for people, or the API's JSON for programs
     #[arg(short, long, global = true, value_enum, default_value_t = OutputFormat::Table)]
     pub(crate) output: OutputFormat,
-    /// How many seconds to keep trying until a node answers
-    #[arg(long, global = true, value_name = "SECONDS", default_value_t = 30,
-          value_parser = clap::value_parser!(u64).range(1..=3600))]
+    /// The same as -o json
+    #[arg(long, global = true)]
+    json: bool,
+    /// Do not ask for confirmation; some commands need this if there is no terminal
+    #[arg(short, long, global = true)]
+    pub(crate) yes: bool,
+    /// How long to keep trying until a node answers, in seconds or like 2m
+    #[arg(long, global = true, seconds(1..=3600), default_value_t = 30)]
     pub(crate) timeout: u64,
     /// The options that are on the command line, and not only in the environment.
     #[arg(skip)]
@@ -104,16 +109,14 @@ pub(crate) enum OutputFormat {
 pub(crate) struct Context<'a> {
     pub(crate) console: Console,
     pub(crate) global: &'a mut Global,
-    /// Whether the command has asked for the format of its results.
-    heeds_format: AtomicBool,
 }
 
 impl<'a> Context<'a> {
     pub(crate) fn new(console: Console, global: &'a mut Global) -> Self {
+        let wants_json = global.json || global.output == OutputFormat::Json;
         Self {
-            console,
+            console: console.with_options(wants_json, global.yes),
             global,
-            heeds_format: AtomicBool::new(false),
         }
     }
 
@@ -178,29 +181,9 @@ impl<'a> Context<'a> {
         }
     }
 
-    /// Whether results are written as JSON.
+    /// Most commands need not ask, since the console chooses the form of their result.
     pub(crate) fn wants_json(&self) -> bool {
-        self.heeds_format.store(true, Ordering::Relaxed);
-        self.global.output == OutputFormat::Json
-    }
-
-    /// Warns if the command has ended without regard to `-o json`.
-    pub(crate) fn warn_of_ignored_format(&mut self) -> Result<(), Failure> {
-        match self.heeds_format.load(Ordering::Relaxed) || !self.wants_json() {
-            true => Ok(()),
-            false => self.console.warn("-o json has no effect on this command"),
-        }
-    }
-
-    /// Writes an answer's JSON unchanged, and a newline if it has none. An answer without a body writes nothing.
-    pub(crate) fn show_json(&mut self, answer: &NodeAnswer) -> Result<(), Failure> {
-        self.heeds_format.store(true, Ordering::Relaxed);
-        self.console.raw(&answer.body)?;
-        if answer.body.is_empty() || answer.body.ends_with(b"\n") {
-            Ok(())
-        } else {
-            self.console.raw(b"\n")
-        }
+        self.console.wants_json()
     }
 }
 

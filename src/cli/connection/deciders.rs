@@ -9,7 +9,6 @@ use aegis_explain::time::local;
 use aegis_ledger::AgentId;
 
 use crate::terminal::console::Console;
-use crate::terminal::failure::Failure;
 
 fn listed(names: &[AgentId]) -> String {
     let names: Vec<_> = names.iter().map(AgentId::as_str).collect();
@@ -18,15 +17,14 @@ fn listed(names: &[AgentId]) -> String {
 
 /// Warns if nobody can decide on changes of the cluster. The command has done its work, so it does not fail if the status
 /// cannot be read.
-pub(crate) async fn warn_if_missing(console: &mut Console, client: &Client) -> Result<(), Failure> {
+pub(crate) async fn warn_if_missing(console: &mut Console, client: &Client) {
     let deciders = client
         .status()
         .await
         .ok()
         .and_then(|status| status.value.deciders);
-    match deciders.as_ref().and_then(missing_deciders) {
-        Some(missing) => console.warn(format_args!("{}: {}", missing.problem, missing.remedy)),
-        None => Ok(()),
+    if let Some(missing) = deciders.as_ref().and_then(missing_deciders) {
+        console.warn(format_args!("{}: {}", missing.problem, missing.remedy));
     }
 }
 

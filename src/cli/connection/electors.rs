@@ -91,7 +91,10 @@ pub(crate) async fn confirm_departure(
         // Older nodes lack the route, and the removal itself reports an unknown agent.
         Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(()),
         // The user may be allowed to remove an agent, but not to read votes.
-        Err(error) => return console.note(format_args!("cannot list the open votes: {error}")),
+        Err(error) => {
+            console.note(format_args!("cannot list the open votes: {error}"));
+            return Ok(());
+        }
     };
     let doubt = format!(
         "{agent} has not voted in votes that are still open:\n{lines}A removal does not lower their quorum"
@@ -99,9 +102,10 @@ pub(crate) async fn confirm_departure(
     // Earlier versions did not ask about votes in which the agent has a delegate.
     let goes_on = match is_needed {
         true => console.goes_on(&doubt)?,
-        false => console
-            .note(doubt)
-            .and_then(|()| console.confirm_if_typed("Continue?"))?,
+        false => {
+            console.note(doubt);
+            console.confirm_if_typed("Continue?")?
+        }
     };
     match goes_on {
         true => Ok(()),

@@ -33,7 +33,10 @@ impl ChangedSpace<'_> {
             Self::Own(Some(agent)) | Self::Of(agent) => home::of_agent(&all, agent).await?,
             Self::Own(None) => match home::of_caller(client).await? {
                 Some(caller) => caller.space,
-                None => return context.console.warn("this node is too old to tell whether the command applies to the space that you name"),
+                None => {
+                    context.console.warn("this node is too old to tell whether the command applies to the space that you name");
+                    return Ok(());
+                }
             },
             Self::Default | Self::Cluster => None,
         };
@@ -70,9 +73,12 @@ impl ChangedSpace<'_> {
                 );
                 Err(Failure::say(Exit::Usage, what).advise(remedy))
             }
-            false => context.console.warn(format_args!(
-                "AEGIS_SPACE names {named}, but this command applies to {what}"
-            )),
+            false => {
+                context.console.warn(format_args!(
+                    "AEGIS_SPACE names {named}, but this command applies to {what}"
+                ));
+                Ok(())
+            }
         }
     }
 }

@@ -31,28 +31,24 @@ impl StepArgs {
         let answer = keys.step(client, self.proposal, step).await?;
         if step == Step::Open {
             let proposal = self.proposal.to_string();
-            warn_about_secret_vote(&mut context.console, client, &proposal).await?;
+            warn_about_secret_vote(&mut context.console, client, &proposal).await;
         }
-        if context.wants_json() {
-            return context.show_json(&answer.raw);
-        }
-        context.console.line(format_args!(
-            "{} {}",
-            answer.proposal_id,
-            plain(&answer.status.to_string())
-        ))
+        context.console.show_answer(
+            &answer.raw,
+            format_args!(
+                "{} {}",
+                answer.proposal_id,
+                plain(&answer.status.to_string())
+            ),
+        )
     }
 }
 
 /// Warns if a secret vote has opened with a key of which some seats have no share, or ignores delegations.
 /// The vote is open already, so the command does not fail if the proposal cannot be read.
-pub(crate) async fn warn_about_secret_vote(
-    console: &mut Console,
-    client: &Client,
-    proposal: &str,
-) -> Result<(), Failure> {
+pub(crate) async fn warn_about_secret_vote(console: &mut Console, client: &Client, proposal: &str) {
     let Ok(proposal) = client.proposal(proposal).await else {
-        return Ok(());
+        return;
     };
     let shares = proposal
         .state
@@ -63,5 +59,5 @@ pub(crate) async fn warn_about_secret_vote(
     shares
         .into_iter()
         .chain(delegations.map(|warning| warning.to_string()))
-        .try_for_each(|warning| console.warn(plain(&warning)))
+        .for_each(|warning| console.warn(plain(&warning)));
 }

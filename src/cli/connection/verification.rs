@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use aegis_verify::{BundleError, CheckFault, EpochError, FormError, VerifyError};
+use aegis_verify::{BundleError, CheckFault, EpochError, VerifyError};
 
 use crate::terminal::failure::{Exit, Failure};
 
@@ -66,8 +66,7 @@ impl VerifiedFiles<'_> {
     }
 }
 
-/// Adds the file's name to the error of a failed check. If the file is of another kind, also names the option for that
-/// kind.
+/// Adds the file's name to the error of a failed check.
 fn invalid(path: &Path, fault: CheckFault) -> anyhow::Error {
     let no_bundle = || format!("{} is not a bundle", path.display());
     match fault {
@@ -79,9 +78,6 @@ fn invalid(path: &Path, fault: CheckFault) -> anyhow::Error {
         }
         CheckFault::Bundle(BundleError::Form(source)) => {
             anyhow::Error::new(source).context(no_bundle())
-        }
-        CheckFault::Form(error @ FormError::Bundle) => {
-            anyhow::anyhow!("{error}; to verify it, use --bundle")
         }
         CheckFault::Epoch(error) => unknown_committee(error),
         fault => fault.into(),

@@ -14,7 +14,7 @@ pub(crate) async fn for_cluster(
     let ask = || async { client.status().await.map(|status| status.value) };
     match ask().await.map_err(Failure::from) {
         Err(failure) if failure.exit() == Exit::Unreachable => {
-            console.note(format_args!("waiting for the cluster: {failure}"))?;
+            console.note(format_args!("waiting for the cluster: {failure}"));
             Ok(until_answered(ask).await?)
         }
         answered => answered,

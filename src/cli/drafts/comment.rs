@@ -49,7 +49,9 @@ impl CommentRequest {
     ) -> Result<(), Failure> {
         if let Some(comment) = &self.delete {
             let deleted = drafts.delete_comment(&self.id, comment).await?;
-            return show::answer(context, &deleted, format_args!("Deleted {comment}."));
+            return context
+                .console
+                .show_answer(&deleted.raw, format_args!("Deleted {comment}."));
         }
         let Some(text) = self.text.clone() else {
             return self.show(context, drafts).await;
@@ -77,14 +79,14 @@ impl CommentRequest {
     ) -> Result<(), Failure> {
         if let Ok(proposal) = self.id.parse() {
             let thread = drafts.thread(proposal).await?;
-            return show::answer(context, &thread, show::thread(&thread));
+            return context
+                .console
+                .show_answer(&thread.raw, show::thread(&thread));
         }
         let draft = drafts.read(&self.id).await?;
-        show::answer(
-            context,
-            &draft,
-            show::comments(Some(&draft), &draft.comments),
-        )
+        context
+            .console
+            .show_answer(&draft.raw, show::comments(Some(&draft), &draft.comments))
     }
 }
 

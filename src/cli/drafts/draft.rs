@@ -98,9 +98,6 @@ enum DraftCommand {
     Delete {
         /// The draft's id
         id: String,
-        /// Do not ask for confirmation
-        #[arg(short, long)]
-        yes: bool,
     },
     /// Print the texts, settings and editors as JSON
     Export {
@@ -175,11 +172,13 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DraftArgs) -> Result<(
         DraftCommand::List => list(context, drafts).await,
         DraftCommand::Show { id, kept: false } => {
             let draft = drafts.read(id).await?;
-            show::answer(context, &draft, show::draft(&draft))
+            context.console.show_answer(&draft.raw, show::draft(&draft))
         }
         DraftCommand::Show { id, kept: true } => {
             let copies = drafts.kept(id).await?;
-            show::answer(context, &copies, show::kept(&copies.kept))
+            context
+                .console
+                .show_answer(&copies.raw, show::kept(&copies.kept))
         }
         DraftCommand::Edit(args) => edit::run(context, drafts, args, None).await,
         DraftCommand::Suggest { edit, note } => edit::run(context, drafts, edit, Some(note)).await,
@@ -207,12 +206,14 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DraftArgs) -> Result<(
         DraftCommand::Editors(args) => editors(context, &member, drafts, args).await,
         DraftCommand::Keep { id, name } => show::added(context, &drafts.keep(id, name).await?),
         DraftCommand::Submit(args) => submit::run(context, &member, drafts, args).await,
-        DraftCommand::Delete { id, yes } => delete(context, drafts, id, *yes).await,
+        DraftCommand::Delete { id } => delete(context, drafts, id).await,
     }
 }
 
 fn report(context: &mut Context<'_>, saved: &Answer<DraftSaved>) -> Result<(), Failure> {
-    show::answer(context, saved, show::saved(saved.copies))
+    context
+        .console
+        .show_answer(&saved.raw, show::saved(saved.copies))
 }
 
 impl NewDraftArgs {
@@ -238,7 +239,7 @@ async fn create(
     new: NewDraft,
 ) -> Result<(), Failure> {
     let draft = drafts.create(new).await?;
-    show::answer(context, &draft, plain(&draft.id))
+    context.console.show_answer(&draft.raw, plain(&draft.id))
 }
 
 fn read_export(path: &Path) -> Result<NewDraft, Failure> {
@@ -253,7 +254,7 @@ async fn export(
     id: &str,
 ) -> Result<(), Failure> {
     let draft = drafts.read(id).await?.value;
-    context.console.json(&NewDraft {
+    context.console.deliver_json(&NewDraft {
         id: None,
         title: draft.title,
         text: draft.text,
@@ -266,12 +267,8 @@ async fn export(
 
 async fn list(context: &mut Context<'_>, drafts: DraftClient<'_>) -> Result<(), Failure> {
     let found = drafts.list().await?;
-    match context.wants_json() {
-        true => context
-            .console
-            .json(&json!({"drafts": found, "next_cursor": null})),
-        false => context.console.line(show::list(&found)),
-    }
+    let result = json!({"drafts": found, "next_cursor": null});
+    context.console.show(&result, show::list(&found))
 }
 
 async fn editors(
@@ -290,16 +287,15 @@ async fn editors(
     let draft = drafts.read(&args.id).await?;
     let editors = draft.editors.iter().map(|editor| format!("\n{editor}"));
     let text = format!("{} (owner){}", draft.owner, editors.collect::<String>());
-    show::answer(context, &draft, text)
+    context.console.show_answer(&draft.raw, text)
 }
 
 async fn delete(
     context: &mut Context<'_>,
     drafts: DraftClient<'_>,
     id: &str,
-    is_confirmed: bool,
 ) -> Result<(), Failure> {
-    if !is_confirmed {
+    if !context.global.yes {
         let title = plain(&drafts.read(id).await?.title);
         let question =
             format!("Delete “{title}” with its comments and kept copies, for everybody?");
@@ -308,5 +304,6 @@ async fn delete(
         }
     }
     drafts.delete(id).await?;
-    context.console.note(format_args!("Deleted {id}."))
+    context.console.note(format_args!("Deleted {id}."));
+    Ok(())
 }

@@ -2,7 +2,7 @@
 
 use std::env;
 use std::ffi::OsString;
-use std::io::Write as _;
+use std::io::{self, IsTerminal as _, Write as _};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -96,7 +96,8 @@ pub(super) async fn run(
         }
     };
     if new == old {
-        return context.console.note("Nothing was changed.");
+        context.console.note("Nothing was changed.");
+        return Ok(());
     }
     let request = EditRequest {
         id: None,
@@ -130,7 +131,9 @@ async fn send(
         false => " It was merged with the edits of others.",
     };
     let saved = show::saved(edited.copies);
-    show::answer(context, &edited, format_args!("{saved}{merged}"))
+    context
+        .console
+        .show_answer(&edited.raw, format_args!("{saved}{merged}"))
 }
 
 /// Reads a file. Editors end the last line, which is no change.
@@ -148,20 +151,30 @@ pub(super) fn read_text(path: &Path, old: &str) -> Result<String, Failure> {
 /// Returns the text that the user has saved, and its file.
 fn open_editor(text: &str) -> Result<(String, NamedTempFile), Failure> {
     let mut builder = tempfile::Builder::new();
-    let mut file = builder.prefix("aegis-draft-").suffix(".md").tempfile()?;
-    file.write_all(text.as_bytes())?;
+    let mut file = builder
+        .prefix("aegis-draft-")
+        .suffix(".md")
+        .tempfile()
+        .map_err(Failure::context("cannot write a temporary file"))?;
+    file.write_all(text.as_bytes())
+        .map_err(Failure::context("cannot write a temporary file"))?;
     let variables = ["VISUAL", "EDITOR"].into_iter().filter_map(env::var_os);
     let mut named = variables.filter(|editor| !editor.is_empty());
     let mut script = named.next().unwrap_or_else(|| OsString::from("vi"));
     // As in git, the variable can have arguments, like `code --wait`.
     script.push(" \"$1\"");
     let mut shell = Command::new("sh");
+    if !io::stdout().is_terminal() {
+        // A program reads the result, which may be JSON.
+        shell.stdout(io::stderr());
+    }
     let status = shell
         .arg("-c")
         .arg(script)
         .arg("sh")
         .arg(file.path())
-        .status()?;
+        .status()
+        .map_err(Failure::context("cannot run sh"))?;
     if status.success() {
         return match read_text(file.path(), text) {
             Ok(typed) => Ok((typed, file)),

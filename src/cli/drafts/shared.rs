@@ -7,7 +7,6 @@ use clap::{Args, Subcommand, ValueEnum};
 use serde_json::{Value, json};
 
 use super::member::MemberArgs;
-use super::show;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
@@ -106,7 +105,8 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SharedArgs) -> Result<
         SharedCommand::List => return list(context, drafts).await,
         SharedCommand::Delete { name } => {
             drafts.delete_shared(name).await?;
-            return context.console.note(format_args!("Deleted {name}."));
+            context.console.note(format_args!("Deleted {name}."));
+            return Ok(());
         }
         SharedCommand::Get { name } => drafts.read_shared(name).await?,
         SharedCommand::New { name, kind } => drafts.register_shared(name, (*kind).into()).await?,
@@ -124,24 +124,24 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SharedArgs) -> Result<
         SharedCommand::Set { name, value } => drafts.change_shared(name, assignment(value)).await?,
     };
     match &object.value.value {
-        Value::Array(items) if object.r#type == SharedType::OrSet && !context.wants_json() => {
-            let mut items = items.iter().filter_map(Value::as_str);
-            items.try_for_each(|item| context.console.line(plain(item)))
+        Value::Array(items) if object.r#type == SharedType::OrSet => {
+            for item in items.iter().filter_map(Value::as_str) {
+                context.console.line(plain(item));
+            }
+            context.console.json_answer(&object.raw)
         }
-        value => show::answer(context, &object, plain(&value.to_string())),
+        value => context
+            .console
+            .show_answer(&object.raw, plain(&value.to_string())),
     }
 }
 
 async fn list(context: &mut Context<'_>, drafts: DraftClient<'_>) -> Result<(), Failure> {
     let objects = drafts.list_shared().await?;
-    if context.wants_json() {
-        return context
-            .console
-            .json(&json!({"objects": objects, "next_cursor": null}));
-    }
     let mut table = TextTable::new(&["NAME", "TYPE"]);
     for object in &objects {
         table.row(&[&object.name, &object.r#type]);
     }
-    context.console.line(table)
+    let result = json!({"objects": objects, "next_cursor": null});
+    context.console.show(&result, table)
 }

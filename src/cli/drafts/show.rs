@@ -1,7 +1,5 @@
 //! Formats drafts and comments for a terminal.
 
-use std::fmt::Display;
-
 use aegis_answers::comments::{Comment, CommentSaved, ProposalThread, ThreadState};
 use aegis_answers::drafts::{Draft, DraftSummary, KeptCopy, Suggestion, SuggestionStatus};
 use aegis_client::Answer;
@@ -13,25 +11,14 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
-/// Writes the node's answer, or `text` for people.
-pub(super) fn answer<A>(
-    context: &mut Context<'_>,
-    answer: &Answer<A>,
-    text: impl Display,
-) -> Result<(), Failure> {
-    match context.wants_json() {
-        true => context.show_json(&answer.raw),
-        false => context.console.line(text),
-    }
-}
-
 /// Writes the id of what was added. Scripts can read it, since the rest goes to standard error.
 pub(super) fn added(
     context: &mut Context<'_>,
     added: &Answer<CommentSaved>,
 ) -> Result<(), Failure> {
-    answer(context, added, plain(&added.id))?;
-    context.console.note(saved(added.copies))
+    context.console.show_answer(&added.raw, plain(&added.id))?;
+    context.console.note(saved(added.copies));
+    Ok(())
 }
 
 pub(super) fn saved(copies: usize) -> String {

@@ -50,9 +50,6 @@ pub(crate) struct SubmitArgs {
     /// Submit only if the draft still has this version, which `aegis draft show` prints
     #[arg(long, value_name = "VERSION")]
     if_version: Option<String>,
-    /// Do not ask for confirmation
-    #[arg(short, long)]
-    yes: bool,
 }
 
 pub(super) async fn run(
@@ -68,21 +65,25 @@ pub(super) async fn run(
     if args.settings.is_secret() {
         context
             .console
-            .note(format_args!("the vote is {SECRET_VOTE}"))?;
+            .note(format_args!("the vote is {SECRET_VOTE}"));
     }
     loop {
         context
             .console
-            .note(show::indented("", &printed(&document)?))?;
-        if !args.yes && !context.console.confirm("Submit exactly this proposal?")? {
+            .note(show::indented("", &printed(&document)?));
+        if !context.console.confirm("Submit exactly this proposal?")? {
             return Err(Failure::not_confirmed("--yes"));
         }
         let failure = match drafts.submit(&draft, &document).await {
-            Ok(receipt) => return show::answer(context, &receipt, describe(&receipt)),
+            Ok(receipt) => {
+                return context
+                    .console
+                    .show_answer(&receipt.raw, describe(&receipt));
+            }
             Err(error) => error,
         };
         let tiered = TieredDocument::after(client, failure, &document).await?;
-        context.console.note(tiered.note)?;
+        context.console.note(tiered.note);
         document = tiered.text;
         draft.submission_id = drafts.read(&args.id).await?.value.submission_id;
     }

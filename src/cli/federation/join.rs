@@ -94,11 +94,12 @@ pub(super) async fn run(
     if context.wants_json() {
         return context.console.json(&json!({"agent_id": id, "file": path}));
     }
-    context.console.note(signers::NOTICE)?;
+    context.console.note(signers::NOTICE);
     context.console.line(format_args!(
         "{name} has joined its parent as {id}. Wrote {}. Start or restart the relay:\n  aegis federation serve",
         path.display()
-    ))
+    ));
+    Ok(())
 }
 
 impl FederationJoinArgs {

@@ -13,6 +13,7 @@ use aegis_relay::{Body, BodyRelay, ParentFile, RelayError};
 use clap::{Args, Subcommand};
 use futures::StreamExt as _;
 use futures::stream::select_all;
+use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::connection::waiting;
@@ -95,10 +96,10 @@ async fn serve(
         // A wrong space or relay must show now, and not when the parent opens a vote.
         Body::read(&local, &file.signer, relay).await?;
         let (parent, name) = (file.access.client(timeout)?, &file.signer);
-        context.console.line(format_args!(
-            "{name} votes in its parent as {}",
-            file.agent_id
-        ))?;
+        context.console.show(
+            &json!({"signer": name, "agent_id": file.agent_id}),
+            format_args!("{name} votes in its parent as {}", file.agent_id),
+        )?;
         let body = BodyRelay::new(
             &local,
             file.signer,
@@ -110,11 +111,13 @@ async fn serve(
         );
         bodies.push(Box::pin(body.run()));
     }
-    context.console.note(aegis_answers::signers::NOTICE)?;
+    context.console.note(aegis_answers::signers::NOTICE);
     supervision.mark_started();
     let mut news = select_all(bodies);
     while let Some(line) = news.next().await {
-        context.console.line(plain(&line))?;
+        context
+            .console
+            .show(&json!({"message": line}), plain(&line))?;
     }
     Ok(())
 }

@@ -25,16 +25,14 @@ pub(super) fn detached(
     let (id, name, until) = (&ticket.approval, file.display(), local(use_until));
     context.console.note(format_args!(
         "to run the command once it is approved, in this folder and before {until}: aegis gate --resume {name}"
-    ))?;
-    if context.wants_json() {
-        return context.console.json(&json!({
-            "approval_id": id,
-            "ticket": file,
-            "answer_until": ticket.answer_until,
-            "use_until": use_until,
-        }));
-    }
-    context.console.line(id)
+    ));
+    let result = json!({
+        "approval_id": id,
+        "ticket": file.to_string_lossy(),
+        "answer_until": ticket.answer_until,
+        "use_until": use_until,
+    });
+    context.console.show(&result, id)
 }
 
 /// Runs the command of a ticket once it is approved.
@@ -66,7 +64,7 @@ pub(super) async fn resume(
         waits: !args.no_wait,
         timeout: Duration::from_secs(context.global.timeout),
     };
-    warn_of_liars(context, &client, trust.as_ref()).await?;
+    warn_of_liars(context, &client, trust.as_ref()).await;
     let mut stop = StopSignals::new()?;
     tokio::select! {
         ready = running::ready(context, &client, &pending, trust.as_ref()) => ready?,

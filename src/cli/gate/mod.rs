@@ -94,7 +94,7 @@ pub(crate) struct GateArgs {
     )]
     rule_version: u32,
     /// How long the approvers have to answer
-    #[arg(long, value_name = "TIME", default_value = "30m", value_parser = parse_seconds)]
+    #[arg(long, value_name = "DURATION", default_value = "30m", value_parser = parse_seconds)]
     within: u64,
     /// The request's title, in one line; by default the command itself
     #[arg(long, value_name = "TEXT", hide_short_help = true)]
@@ -121,7 +121,7 @@ pub(crate) struct GateArgs {
     #[arg(long, value_name = "TICKET")]
     detach: Option<PathBuf>,
     /// How long from now --resume can start the command; by default a day longer than --within
-    #[arg(long, value_name = "TIME", requires = "detach", value_parser = parse_seconds, hide_short_help = true)]
+    #[arg(long, value_name = "DURATION", requires = "detach", value_parser = parse_seconds, hide_short_help = true)]
     start_within: Option<u64>,
     /// Allow --resume on any machine that has the same files at the same paths
     #[arg(long, requires = "detach", hide_short_help = true)]
@@ -155,7 +155,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: GateArgs) -> Result
     if let Err(error) = aegis_gate::remove_abandoned() {
         let what =
             format!("cannot remove file copies that an earlier `aegis gate` left behind: {error}");
-        context.console.note(what)?;
+        context.console.note(what);
     }
     if let (None, Some(reason), Some(rule)) = (&args.resume, &args.override_reason, &args.rule) {
         return overriding::run(context, &args, reason, rule).await;
@@ -192,7 +192,9 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     if let Some(ticket) = &args.detach {
         Ticket::reserve(ticket)?;
     }
-    warn(context, &action)?;
+    for warning in action.warnings() {
+        context.console.note(warning);
+    }
     // From here on, a signal that stops this process withdraws the request.
     let mut stop = StopSignals::new()?;
     let sent = args
@@ -215,7 +217,7 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
     );
     context
         .console
-        .note(format_args!("{id} needs the approval of {need} of {of}"))?;
+        .note(format_args!("{id} needs the approval of {need} of {of}"));
     let pending = PendingApproval {
         id,
         document: Digest::of(&document),
@@ -241,7 +243,7 @@ async fn ask(context: &mut Context<'_>, args: &GateArgs) -> Result<(), Failure> 
         }
         return later::detached(context, &ticket, use_until, file);
     }
-    warn_of_liars(context, &client, trust.as_ref()).await?;
+    warn_of_liars(context, &client, trust.as_ref()).await;
     let ready = tokio::select! {
         ready = running::ready(context, &client, &pending, trust.as_ref()) => Some(ready),
         () = stop.asked() => None,
@@ -271,7 +273,7 @@ async fn explain_refusal(args: &GateArgs, client: &Client, failure: Failure) -> 
     }
 }
 
-fn current_folder() -> Result<PathBuf, Failure> {
+pub(crate) fn current_folder() -> Result<PathBuf, Failure> {
     env::current_dir().map_err(Failure::context("cannot find the current folder"))
 }
 
@@ -294,7 +296,7 @@ fn confirm_arguments(context: &mut Context<'_>, command: &[String]) -> Result<()
     context.console.warn(format_args!(
         "argument {first} of the command seems to contain a password, which everybody who can read the space will see. Pass it \
          in a variable with --secret-env instead"
-    ))?;
+    ));
     match context.console.confirm_if_typed("Publish it?")? {
         true => Ok(()),
         false => Err(Failure::say(
@@ -304,27 +306,17 @@ fn confirm_arguments(context: &mut Context<'_>, command: &[String]) -> Result<()
     }
 }
 
-/// Prints warnings about the command for the requester.
-fn warn(context: &mut Context<'_>, action: &Action) -> Result<(), Failure> {
-    let mut warnings = action.warnings().into_iter();
-    warnings.try_for_each(|warning| context.console.note(warning))
-}
-
 /// Warns the requester if the nodes that have to confirm the use of the approval could all lie.
-async fn warn_of_liars(
-    context: &mut Context<'_>,
-    client: &Client,
-    trust: Option<&Trust<'_>>,
-) -> Result<(), Failure> {
+async fn warn_of_liars(context: &mut Context<'_>, client: &Client, trust: Option<&Trust<'_>>) {
     let needed = confirmations_needed(trust);
     let different = different_nodes(client).await.len();
     if different >= needed {
-        return Ok(());
+        return;
     }
     context.console.note(format_args!(
         "name {needed} different nodes with --endpoint, not {different}: otherwise dishonest nodes could let the \
          command run twice"
-    ))
+    ));
 }
 
 impl GateArgs {

@@ -55,7 +55,7 @@ pub(super) async fn run(
     context.console.note(format_args!(
         "{id} overrides the rule {rule}: {reason}\nthe signed statement stays in {name} until the cluster has \
          recorded it"
-    ))?;
+    ));
     let mut stop = StopSignals::new()?;
     let by = args.keys(context);
     let running = action.run(async || stop.terminated().await);
@@ -73,12 +73,16 @@ fn report_override(
     match recorded {
         Ok(()) => {
             KeptOverride::remove(file)?;
-            context.console.note("the override is recorded")
+            context.console.note("the override is recorded");
+            Ok(())
         }
-        Err(failure) => context.console.note(format_args!(
+        Err(failure) => {
+            context.console.note(format_args!(
             "the override is not recorded yet: {failure}\nonce the cluster answers again, run: aegis approvals \
              record-override {}",
             file.display()
-        )),
+        ));
+            Ok(())
+        }
     }
 }

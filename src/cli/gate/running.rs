@@ -1,6 +1,6 @@
 //! Waits for an approval, runs its command, and chooses the exit code.
 
-use aegis_client::{Client, ClientError};
+use aegis_client::Client;
 use aegis_gate::{Action, FinishedCommand, GateError, PendingApproval, Trust};
 
 use crate::connection::context::Context;
@@ -23,9 +23,7 @@ pub(super) async fn ready(
 ) -> Result<(), Failure> {
     let ready = pending.ready(&mut context.console, client, trust).await;
     ready.map_err(|error| match error {
-        GateError::Undecided(_)
-        | GateError::NotGiven(..)
-        | GateError::Client(ClientError::Unreported(_)) => error.into(),
+        GateError::Undecided(_) | GateError::NotGiven(..) => error.into(),
         error => in_doubt(error.into()),
     })
 }
@@ -60,7 +58,7 @@ pub(super) async fn run(
             "cannot record how the command ended: {}",
             Failure::from(error)
         );
-        context.console.note(what)?;
+        context.console.note(what);
     }
     end(context, ended)
 }
@@ -74,10 +72,8 @@ pub(super) fn end(
     for changed in &ended.changed {
         context
             .console
-            .note(format_args!("while it ran: {}", plain(changed)))?;
+            .note(format_args!("while it ran: {}", plain(changed)));
     }
-    match ended.code {
-        0 => Ok(()),
-        code => Err(Failure::quiet(Exit::Child(code))),
-    }
+    // The output and the exit code belong to the command, also if that is 0.
+    Err(Failure::quiet(Exit::Child(ended.code)))
 }

@@ -1,5 +1,6 @@
 //! The options with which the receipt of an approval is verified.
 
+use crate::terminal::options::SharedOption as _;
 use std::path::PathBuf;
 
 use aegis_gate::TrustedFiles;
@@ -9,7 +10,7 @@ use clap::Args;
 #[derive(Clone, Debug, Args)]
 pub(crate) struct TrustArgs {
     /// The cluster's genesis document, from someone you trust. It is needed to verify that an approval is genuine
-    #[arg(long, value_name = "FILE", env = "AEGIS_GENESIS")]
+    #[arg(genesis())]
     genesis: Option<PathBuf>,
     /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
     /// Repeat the option for each file

@@ -1,6 +1,5 @@
 //! The agent that `aegis mcp` and its proxy act as, and the files that they need.
 
-use std::env;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
@@ -14,7 +13,7 @@ use tokio::time::timeout;
 
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
-use crate::gate::TrustArgs;
+use crate::gate::{TrustArgs, current_folder};
 use crate::terminal::failure::{Exit, Failure};
 
 /// How long to wait for a node at the start. MCP clients give up on a server that takes long to answer.
@@ -76,12 +75,18 @@ pub(super) async fn check_at_start<E: Into<Failure>>(
     {
         Ok(Ok(())) => Ok(()),
         Ok(Err(failure)) if failure.exit() != Exit::Unreachable => Err(failure),
-        Ok(Err(failure)) => context.console.note(format_args!(
-            "{failure}\nthe tools are available, but return this error until a node answers"
-        )),
-        Err(_) => context.console.note(
-            "no node answers yet; the tools are available, but return an error until one does",
-        ),
+        Ok(Err(failure)) => {
+            context.console.note(format_args!(
+                "{failure}\nthe tools are available, but return this error until a node answers"
+            ));
+            Ok(())
+        }
+        Err(_) => {
+            context.console.note(
+                "no node answers yet; the tools are available, but return an error until one does",
+            );
+            Ok(())
+        }
     }
 }
 
@@ -108,7 +113,7 @@ pub(super) fn located(file: &Path, key: Option<&Path>) -> Result<PathBuf, Failur
     if let Some(found) = beside.filter(|file| file.exists()) {
         return Ok(found);
     }
-    let folder = env::current_dir()?;
+    let folder = current_folder()?;
     let what = format!(
         "the file {} does not exist in {}",
         file.display(),

@@ -84,6 +84,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &McpArgs) -> Result<(),
         session: ModelSession::default(),
     };
     check_at_start(context, agent.admit()).await?;
+    context.console.reserve_output()?;
     aegis_mcp::serve_pipes(Arc::new(agent))
         .await
         .map_err(connection_failed)

@@ -1,10 +1,9 @@
 //! `aegis mcp proxy`: lets calls of another MCP server's tools through only with an approval.
 
-use std::io::{self, Write as _};
+use std::fs;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
-use std::{env, fs};
 
 use aegis_explain::time::parse_seconds;
 use aegis_files::secret;
@@ -14,13 +13,15 @@ use aegis_proxy::{
     GuardedServer, ProxyAgent, ProxyError, ProxyPolicy, ServerAddress, first_policy,
 };
 use clap::Args;
+use serde_json::json;
 use tokio::net::TcpListener;
 use tokio_util::sync::CancellationToken;
 
 use super::identity::{ModelIdentity, check_at_start, connection_failed, located};
 use crate::connection::context::Context;
 use crate::gate::TrustArgs;
-use crate::terminal::console::plain;
+use crate::gate::current_folder;
+use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 
@@ -77,17 +78,17 @@ pub(super) struct ProxyArgs {
 
 pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(), Failure> {
     let Some(file) = &args.policy else {
-        let address =
-            ServerAddress::program(args.command.clone(), &env::current_dir()?, Vec::new())?;
+        let address = ServerAddress::program(args.command.clone(), &current_folder()?, Vec::new())?;
         let tools = address
             .connect()
             .await?
             .tools()
             .await
             .map_err(ProxyError::from)?;
+        let policy = first_policy(&args.command, &tools, &args.of);
         return context
             .console
-            .line(first_policy(&args.command, &tools, &args.of).trim_end());
+            .deliver_text(format!("{}\n", policy.trim_end()));
     };
     let ModelIdentity {
         client,
@@ -101,7 +102,8 @@ pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(
         args.key.as_deref(),
         &args.trust,
     )?;
-    let file = fs::canonicalize(located(file, args.key.as_deref())?)?;
+    let unreadable = Failure::context(format!("cannot read {}", file.display()));
+    let file = fs::canonicalize(located(file, args.key.as_deref())?).map_err(unreadable)?;
     let text = fs::read_to_string(&file)
         .map_err(Failure::context(format!("cannot read {}", file.display())))?;
     let policy = ProxyPolicy::parse(&text, secret::parent(&file));
@@ -122,8 +124,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(
         agent,
         wait: Duration::from_secs(args.wait),
         explain: |error| Failure::from(error).to_string(),
-        // A closed standard error must not end a call.
-        warn: |text| drop(writeln!(io::stderr(), "warning: {}", plain(text))),
+        warn: |text| Console::standard().warn(plain(text)),
     };
     let front = server.start().await?;
     let (mut signals, stop) = (StopSignals::new()?, CancellationToken::new());
@@ -133,7 +134,10 @@ pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(
                 let token = secret::read(token_file).map_err(Failure::failed)?;
                 listen(context, front.clone(), address, &token, stop.clone()).await
             }
-            None => front.clone().serve_pipes().await.map_err(connection_failed),
+            None => {
+                context.console.reserve_output()?;
+                front.clone().serve_pipes().await.map_err(connection_failed)
+            }
         }
     };
     let served = tokio::select! {
@@ -168,9 +172,11 @@ async fn listen(
     let listener = TcpListener::bind(address)
         .await
         .map_err(Failure::context(format!("cannot listen at {address}")))?;
-    context
-        .console
-        .line(format_args!("http://{}/mcp", listener.local_addr()?))?;
+    let url = format!(
+        "http://{}/mcp",
+        listener.local_addr().map_err(Failure::failed)?
+    );
+    context.console.show(&json!({"url": url}), &url)?;
     aegis_proxy::listen(front, listener, token.trim(), stop).await;
     Ok(())
 }

@@ -13,7 +13,7 @@ use aegis_files::secret;
 use aegis_ledger::acts::{AddKey, EndKey, RenameAgent};
 use aegis_ledger::{ACT_LIST_MAX, AgentId, Ordered, Ppb, Report, Standing, WEIGHT_MAX};
 use clap::{Args, Subcommand, ValueEnum};
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 
 use crate::connection::certificates;
 use crate::connection::context::{Context, show_list};
@@ -200,24 +200,28 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             if *guests {
                 remove_guests(&client, id, signer.as_ref()).await?;
             }
-            let answer = client.remove_agent(id, signer.as_ref()).await?;
-            done(context, &answer, format_args!("Removed {id}."))?;
+            client.remove_agent(id, signer.as_ref()).await?;
+            context
+                .console
+                .show(&json!({"agent_id": id}), format_args!("Removed {id}."))?;
             certificates::warn_of_valid(context, &client, id).await
         }
         AgentCommand::AddKey { id, new_key, by } => {
             let id = &changed_agent(context, &client, id).await?;
             let act = add_key_order(&client, id, new_key, by).await?;
-            let answer = give(context, &client, by, act.into()).await?;
-            done(context, &answer, format_args!("Added a key to {id}."))
+            let added = json!({"agent_id": id, "kid": act.key.public_key().kid()});
+            give(context, &client, by, act.into()).await?;
+            context
+                .console
+                .show(&added, format_args!("Added a key to {id}."))
         }
         AgentCommand::EndKey { id, kid, by } => {
             let id = &changed_agent(context, &client, id).await?;
             confirm_touched(context, &client, id).await?;
             let (agent, kid) = (id.clone(), *kid);
-            let answer = give(context, &client, by, EndKey { agent, kid }.into()).await?;
-            done(
-                context,
-                &answer,
+            give(context, &client, by, EndKey { agent, kid }.into()).await?;
+            context.console.show(
+                &json!({"agent_id": id, "kid": kid}),
                 format_args!("Revoked the key {kid} of {id}."),
             )
         }
@@ -227,11 +231,9 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
                 name: name.clone(),
             };
             let answer = give(context, &client, by, act.into()).await?;
-            done(
-                context,
-                &answer,
-                format_args!("Renamed {id} to {}.", plain(name)),
-            )
+            context
+                .console
+                .show_answer(&answer, format_args!("Renamed {id} to {}.", plain(name)))
         }
         AgentCommand::Token { id, out } => {
             let id = changed_agent(context, &client, id).await?;
@@ -247,10 +249,10 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             let lines: String = records.iter().map(|it| format!("{it}\n")).collect();
             secret::create(out, &lines).map_err(Failure::failed)?;
             let count = records.len();
-            context.console.line(format_args!(
-                "wrote {count} records about {id} to {}",
-                out.display()
-            ))
+            context.console.show(
+                &json!({"agent_id": id, "file": out.to_string_lossy(), "records": count}),
+                format_args!("wrote {count} records about {id} to {}", out.display()),
+            )
         }
         AgentCommand::Report(args) => {
             let id = &changed_agent(context, &client, &args.id).await?;
@@ -262,11 +264,9 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             };
             let key = args.by.keys(token_file).key_for(&client, &command).await?;
             let answer = client.report(id, report, key.signer().as_ref()).await?;
-            done(
-                context,
-                &answer,
-                format_args!("Reported the measurements of {id}."),
-            )
+            context
+                .console
+                .show_answer(&answer, format_args!("Reported the measurements of {id}."))
         }
     }
 }
@@ -336,19 +336,6 @@ async fn guests_of(client: &Client, host: &AgentId) -> Result<Vec<AgentId>, Fail
     Ok(ids.filter(is_guest).collect())
 }
 
-/// Prints the node's answer as JSON, or `words` for people.
-pub(crate) fn done(
-    context: &mut Context<'_>,
-    answer: &aegis_client::NodeAnswer,
-    words: std::fmt::Arguments<'_>,
-) -> Result<(), Failure> {
-    if context.wants_json() {
-        context.show_json(answer)
-    } else {
-        context.console.line(words)
-    }
-}
-
 async fn register(
     context: &mut Context<'_>,
     client: &Client,
@@ -377,18 +364,15 @@ async fn register(
     if args.registrar_key.is_none() {
         warn_unattested(context, client, &receipt).await?;
     }
-    if context.wants_json() {
-        return context.show_json(&receipt.raw);
-    }
     let attested = if receipt.attested {
         "attested"
     } else {
         "not attested"
     };
-    context.console.line(format_args!(
-        "{} {attested}\nkid {}",
-        receipt.agent_id, receipt.kid
-    ))
+    context.console.show_answer(
+        &receipt.raw,
+        format_args!("{} {attested}\nkid {}", receipt.agent_id, receipt.kid),
+    )
 }
 
 /// Warns if a new agent cannot vote because it is not attested. Without the warning, people would notice only when its
@@ -407,7 +391,8 @@ async fn warn_unattested(
          Add an attested key, and revoke this one:\n  \
          aegis agent add-key {id} --new-key FILE --registrar-key FILE\n  \
          aegis agent end-key {id} {kid} --registrar-key FILE"
-    ))
+    ));
+    Ok(())
 }
 
 pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
@@ -428,14 +413,13 @@ pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
             &agent.name,
         ]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }
 
 async fn show(context: &mut Context<'_>, client: &Client, id: &AgentId) -> Result<(), Failure> {
     let answer = client.fetch(&agents::READ.of(id)).await?;
-    if context.wants_json() {
-        return context.show_json(&answer);
-    }
+    context.console.json_answer(&answer)?;
     let mut members: Map<String, Value> = answer.read()?;
     members.retain(|name, value| {
         let is_empty = value.is_null() || value.as_array().is_some_and(Vec::is_empty);
@@ -449,7 +433,7 @@ async fn show(context: &mut Context<'_>, client: &Client, id: &AgentId) -> Resul
         };
         context
             .console
-            .line(format_args!("{name:<width$}  {value}"))?;
+            .line(format_args!("{name:<width$}  {value}"));
     }
     Ok(())
 }

@@ -21,14 +21,14 @@ pub(crate) async fn run(context: &mut Context<'_>) -> Result<(), Failure> {
     }
     let answer = client.autopilot().await?;
     if context.wants_json() {
-        return context.show_json(&answer.raw);
+        return context.console.json_answer(&answer.raw);
     }
     let shell = OperatorShell::of(context.global)?;
     let add_standby = new_node(&status, shell.unused_id(&status), true);
     let paste = |command: RemedyCommand<'_>| shell.command(&command.line());
-    context.console.line(render(&answer, add_standby, &paste))?;
+    context.console.line(render(&answer, add_standby, &paste));
     for advice in seats::advice(context, &client, &status, &shell).await? {
-        context.console.line(format_args!("\n{advice}"))?;
+        context.console.line(format_args!("\n{advice}"));
     }
     Ok(())
 }

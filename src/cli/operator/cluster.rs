@@ -11,7 +11,7 @@ use crate::connection::context::Context;
 use crate::connection::polling::StatusPoll;
 use crate::operator::compare;
 use crate::operator::correct_time::{self, CorrectTimeArgs};
-use crate::operator::membership::{Consent, MembershipChange, done};
+use crate::operator::membership::{Consent, MembershipChange};
 use crate::operator::replace::{self, ReplaceArgs};
 use crate::operator::status::render_level;
 use crate::terminal::console::plain;
@@ -117,7 +117,7 @@ pub(crate) async fn run(
             };
             let answer = client.add_learner(&learner).await?.raw;
             if context.wants_json() {
-                return context.show_json(&answer);
+                return context.console.json_answer(&answer);
             }
             let words = if replace::answers_soon(context, &client, *id).await? {
                 format!(
@@ -131,7 +131,8 @@ pub(crate) async fn run(
                     plain(peer_address)
                 )
             };
-            context.console.line(words)
+            context.console.line(words);
+            Ok(())
         }
         ClusterCommand::Promote { id, consent } => {
             MembershipChange::Promote(*id)
@@ -160,7 +161,7 @@ pub(crate) async fn run(
                  run: aegis init --renew {id} --host {host}",
                 plain(peer_address)
             );
-            done(context, &answer, &words)
+            context.console.show_answer(&answer, &words)
         }
         ClusterCommand::Remove { id, consent } => {
             MembershipChange::Remove(*id)
@@ -195,13 +196,12 @@ async fn level(
     };
     let status = client.status().await?;
     let level = status.level()?;
-    if context.wants_json() {
-        return context.console.json(level);
-    }
+    context.console.json(level)?;
     if let Some(done) = done {
-        context.console.line(done)?;
+        context.console.line(done);
     }
-    context.console.line(render_level(level).trim_end())
+    context.console.line(render_level(level).trim_end());
+    Ok(())
 }
 
 async fn transfer(
@@ -214,7 +214,9 @@ async fn transfer(
     if wait {
         wait_for_leader(client, to, Duration::from_secs(context.global.timeout)).await?;
     }
-    done(context, &answer, &format!("Node {to} is the leader."))
+    context
+        .console
+        .show_answer(&answer, format_args!("Node {to} is the leader."))
 }
 
 /// Waits until node `to` is the leader in the eyes of a node that answers.

@@ -190,14 +190,15 @@ async fn trust(
         if let Err(error) = one.trust_node(node).await {
             context
                 .console
-                .note(format_args!("node {}: {error}", member.id))?;
+                .note(format_args!("node {}: {error}", member.id));
             silent.push(member.id.to_string());
         }
     }
     if silent.is_empty() {
-        return context
-            .console
-            .line(format_args!("node {node} may lead again"));
+        return context.console.show(
+            &json!({"node": node}),
+            format_args!("node {node} may lead again"),
+        );
     }
     Err(Failure::say(
         Exit::Failed,
@@ -211,10 +212,11 @@ async fn trust(
 async fn status(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     let committee = client.committee().await?;
     if context.wants_json() {
-        return context.show_json(&committee.raw);
+        return context.console.json_answer(&committee.raw);
     }
     let status = client.status().await?.value;
-    context.console.line(render(&committee, &status))
+    context.console.line(render(&committee, &status));
+    Ok(())
 }
 
 /// Formats the committee's status as text.
@@ -358,20 +360,16 @@ async fn evidence(
         let convicted = convicts(keys, &piece)?;
         checked.push((piece, convicted));
     }
-    if context.wants_json() {
-        let shown: Vec<Value> = checked
-            .iter()
-            .map(|(piece, convicted)| {
-                json!({
-                    "id": piece.id, "seat": piece.seat, "epoch": piece.epoch, "kind": piece.kind,
-                    "view": piece.view, "sequence": piece.sequence, "holds": convicted,
-                })
+    let shown: Vec<Value> = checked
+        .iter()
+        .map(|(piece, convicted)| {
+            json!({
+                "id": piece.id, "seat": piece.seat, "epoch": piece.epoch, "kind": piece.kind,
+                "view": piece.view, "sequence": piece.sequence, "holds": convicted,
             })
-            .collect();
-        context.console.json(&shown)?;
-    } else {
-        context.console.line(render_evidence(&checked))?;
-    }
+        })
+        .collect();
+    context.console.show(&shown, render_evidence(&checked))?;
     if checked.iter().all(|(_, convicted)| *convicted) {
         return Ok(());
     }
@@ -425,7 +423,8 @@ pub(crate) async fn warn_of_lost_quorum(
     let remedy = OperatorShell::of(context.global)?.text(&remedy);
     context.console.note(format_args!(
         "warning: this change cannot take effect, because too few seats are left to certify it: {remedy}"
-    ))
+    ));
+    Ok(())
 }
 
 /// Proposes a new key for a seat, unless a vote on this key is open.
@@ -523,10 +522,9 @@ impl<'c> SeatChange<'c> {
             )),
             None => failure,
         })?;
-        if context.wants_json() {
-            return context.show_json(&answer.raw);
-        }
-        context.console.line(self.describe_proposal(&answer))
+        context
+            .console
+            .show_answer(&answer.raw, self.describe_proposal(&answer))
     }
 
     /// Describes the proposal, and the steps that follow it.

@@ -13,20 +13,19 @@ use crate::terminal::table::TextTable;
 
 pub(crate) async fn run(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     let comparison = compare(client, Duration::from_secs(context.global.timeout)).await?;
-    if context.wants_json() {
-        context.console.json(&comparison)?;
-        return check(&comparison);
-    }
     let mut table = TextTable::new(&["NODE", "DIGEST OF THE TABLES"]);
     for node in &comparison.nodes {
         table.row(&[&node.id, &describe(node)]);
     }
-    context.console.line(table.to_string().trim_end())?;
+    context
+        .console
+        .show(&comparison, table.to_string().trim_end())?;
     check(&comparison)?;
     context.console.line(format_args!(
         "All nodes have the same tables after log entry {}.",
         comparison.index
-    ))
+    ));
+    Ok(())
 }
 
 fn describe(node: &ComparedNode) -> String {

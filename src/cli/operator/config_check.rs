@@ -21,11 +21,8 @@ pub(crate) enum ConfigCommand {
 pub(crate) fn run(context: &mut Context<'_>, command: &ConfigCommand) -> Result<(), Failure> {
     let ConfigCommand::Check { file } = command;
     check_config(file)?;
-    if context.wants_json() {
-        context.console.json(&json!({"file": file, "valid": true}))
-    } else {
-        context
-            .console
-            .line(format_args!("{} is valid", file.display()))
-    }
+    context.console.show(
+        &json!({"file": file.to_string_lossy(), "valid": true}),
+        format_args!("{} is valid", file.display()),
+    )
 }

@@ -30,9 +30,6 @@ const PAGE: usize = 100;
 pub(crate) struct CorrectTimeArgs {
     #[command(flatten)]
     by: OrderSigner,
-    /// Do not ask for confirmation
-    #[arg(short, long)]
-    yes: bool,
 }
 
 pub(crate) async fn run(
@@ -44,13 +41,12 @@ pub(crate) async fn run(
     let ahead_ms = ledger_time.since_ms(acts::now()?);
     let ahead = Duration::from_millis(ahead_ms);
     if ahead <= AHEAD_MAX {
-        if context.wants_json() {
-            return context.console.json(&as_json(&[], &[]));
-        }
-        return context.console.line(format_args!(
+        context.console.json(&as_json(&[], &[]))?;
+        context.console.line(format_args!(
             "ledger time is {}, which is not ahead of this machine's clock",
             ledger_time.rfc3339()
         ));
+        return Ok(());
     }
     let question = format!(
         "Ledger time is {}, {} s ahead of this machine's clock. Correct it? Voting rounds that \
@@ -58,7 +54,7 @@ pub(crate) async fn run(
         ledger_time.rfc3339(),
         ahead.as_secs()
     );
-    if !args.yes && !context.console.confirm(&question)? {
+    if !context.console.confirm(&question)? {
         return Err(Failure::not_confirmed("--yes"));
     }
     let corrected_at = Timestamp::now();
@@ -75,14 +71,14 @@ pub(crate) async fn run(
     let now = self::ledger_time(client).await?;
     context
         .console
-        .line(format_args!("ledger time is {}", now.rfc3339()))?;
+        .line(format_args!("ledger time is {}", now.rfc3339()));
     if !restarted.is_empty() {
         context.console.line(
             "\nThese votes opened while clocks were ahead. Voting on them starts again, so ask people to vote again:",
-        )?;
+        );
         for vote in &restarted {
             let (id, title) = (vote.proposal_id, plain(&vote.title));
-            context.console.line(format_args!("  {id}  {title}"))?;
+            context.console.line(format_args!("  {id}  {title}"));
         }
     }
     if closed.is_empty() {
@@ -108,7 +104,8 @@ pub(crate) async fn run(
     context.console.line(format_args!(
         "\nThese votes closed while clocks were ahead, some perhaps before everybody had voted. Their results \
          still hold: appeal against them (`aegis act appeal`), or propose the same again.\n{table}"
-    ))
+    ));
+    Ok(())
 }
 
 fn as_json(closed: &[Decision], restarted: &[Proposal]) -> Value {

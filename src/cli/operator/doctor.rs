@@ -48,5 +48,6 @@ fn save(context: &mut Context<'_>, path: &Path, mut report: Value) -> Result<(),
     secret::create(path, &format!("{report:#}\n")).map_err(Failure::failed)?;
     context
         .console
-        .note(format_args!("Wrote the report to {}.", path.display()))
+        .note(format_args!("Wrote the report to {}.", path.display()));
+    Ok(())
 }

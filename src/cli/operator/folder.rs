@@ -5,6 +5,7 @@ use std::path::PathBuf;
 
 use aegis_node::folder::NodeFolder;
 use clap::{Args, Subcommand};
+use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::terminal::failure::Failure;
@@ -28,7 +29,7 @@ pub(crate) fn run(context: &mut Context<'_>, command: &FolderCommand) -> Result<
     match command {
         FolderCommand::Keys(args) => {
             let keys = NodeFolder::at(&args.dir).keys().map_err(Failure::failed)?;
-            context.console.json(&keys)
+            context.console.deliver_json(&keys)
         }
         FolderCommand::Take(args) => {
             let id = NodeFolder::at(&args.dir)
@@ -36,7 +37,7 @@ pub(crate) fn run(context: &mut Context<'_>, command: &FolderCommand) -> Result<
                 .map_err(Failure::failed)?;
             context
                 .console
-                .line(format_args!("Node {id} has its files."))
+                .show(&json!({"id": id}), format_args!("Node {id} has its files."))
         }
     }
 }

@@ -161,7 +161,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     let count = args.administrators;
     let (folder, cluster_id) = ClusterFolder::create(&args.dir, &args.name, count, &plan)?;
     let administrators = folder.administrator_keys(count);
-    warn(context, &plan)?;
+    warn(context, &plan);
     args.own.deliver_all(&folder, &plan)?;
     if context.wants_json() {
         let nodes: Vec<_> = plan
@@ -197,7 +197,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         "Created cluster {cluster_id} ({}) in {}:",
         args.name,
         folder.dir().display()
-    ))?;
+    ));
     let mut files = vec![
         (folder.genesis(), "the cluster's root of trust; publish it"),
         (
@@ -230,7 +230,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     let width = rows.iter().map(|(path, _)| path.chars().count()).max();
     let width = width.unwrap_or(0);
     for (path, what) in rows {
-        console.line(format_args!("  {path:<width$}  {what}"))?;
+        console.line(format_args!("  {path:<width$}  {what}"));
     }
     if let Some(seats) = seats(&plan) {
         let keys = match args.seat_public_keys.is_empty() {
@@ -239,7 +239,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
                 "On each node, move the seat's private key to {SEAT_KEY} in the node's folder."
             ),
         };
-        console.line(format_args!("\n{}\n{keys}", tolerance(seats)))?;
+        console.line(format_args!("\n{}\n{keys}", tolerance(seats)));
     }
     console.line(
         match args.own.through {
@@ -247,31 +247,28 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
             None => "\nEverybody who reaches a node can read the space `default` and the cluster's state, without a token.\n\
          To prevent this, set `api.open_reads = false` in each node.toml before the address is public.",
         }
-    )?;
-    show_start(context, &folder, &plan)
+    );
+    show_start(context, &folder, &plan);
+    Ok(())
 }
 
 /// Prints the commands that start the nodes and show their state.
-pub(crate) fn show_start(
-    context: &mut Context<'_>,
-    folder: &ClusterFolder,
-    plan: &[NodePlan],
-) -> Result<(), Failure> {
+pub(crate) fn show_start(context: &mut Context<'_>, folder: &ClusterFolder, plan: &[NodePlan]) {
     let console = &mut context.console;
     let starts = Vec::from_iter(plan.iter().filter_map(|node| start_command(folder, node)));
     match starts.is_empty() {
-        true => console.line("\nAll nodes have their files, and those that wait start now.")?,
+        true => console.line("\nAll nodes have their files, and those that wait start now."),
         false => console.line(format_args!(
             "\nStart each node on its machine:\n  {}",
             starts.join("\n  ")
-        ))?,
+        )),
     }
     let endpoints: Vec<String> = plan.iter().map(NodePlan::endpoint).collect();
     console.line(format_args!(
         "\nThen check their state:\n  export AEGIS_ENDPOINT={}\n  export AEGIS_TOKEN_FILE={}\n  aegis status",
         endpoints.join(","),
         folder.admin_token().display(),
-    ))
+    ));
 }
 
 /// Returns `None` if the node's folder is delivered.
@@ -334,15 +331,14 @@ impl InitArgs {
 }
 
 /// Warns if the number of voting nodes is even.
-fn warn(context: &mut Context<'_>, plan: &[NodePlan]) -> Result<(), Failure> {
+fn warn(context: &mut Context<'_>, plan: &[NodePlan]) {
     let voters = plan.iter().filter(|node| !node.is_witness()).count();
     if voters.is_multiple_of(2) {
         context.console.note(format_args!(
             "note: {voters} voting nodes tolerate no more failures than {} would",
             voters.saturating_sub(1)
-        ))?;
+        ));
     }
-    Ok(())
 }
 
 fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Failure> {
@@ -356,27 +352,26 @@ fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Fail
     )?;
     let made = folder.renew(id, &hosts, &args.own.names, own.as_ref())?;
     args.own.deliver(&made, &hosts[0])?;
-    if context.wants_json() {
-        return context.console.json(&json!({"id": id, "dir": made}));
-    }
+    context
+        .console
+        .json(&json!({"id": id, "dir": made.to_string_lossy()}))?;
     if !made.exists() {
-        return context.console.line(format_args!(
+        context.console.line(format_args!(
             "Node {id} has its new certificates, and uses them within ten seconds."
         ));
+        return Ok(());
     }
     context.console.line(format_args!(
         "Created certificates for node {id} in {}: node.pem for other nodes (valid ten years) and api.pem for\n\
          clients (valid 825 days). Copy them over the node's old files, and send the node SIGHUP.",
         made.display()
-    ))
+    ));
+    Ok(())
 }
 
 fn renew_authority(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
     let made = find(&args.dir)?.renew_authority()?;
-    if context.wants_json() {
-        return context.console.json(&json!({"authority": made}));
-    }
-    context.console.line(format_args!(
+    context.console.show(&json!({"authority": made.to_string_lossy()}), format_args!(
         "Created a new certificate authority. {} now contains its certificate and the old one.\n\
          1. Copy that file to every node, over the node's own, and send the node SIGHUP.\n\
          2. Create new certificates for each node: aegis init --renew ID\n\
@@ -430,9 +425,8 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         .map(|node| folder.node_config(node.id).display().to_string())
         .collect();
     if context.wants_json() {
-        settings.show(context)?;
         let made = json!({"cluster_id": cluster_id, "configs": configs, "settings": settings});
-        return context.console.json(&made);
+        context.console.json(&made)?;
     }
     context.console.line(format_args!(
         "Created the files of the nodes 1 to {} of cluster {cluster_id} in {}, without data folders.\n\n\
@@ -440,15 +434,16 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         plan.len(),
         folder.dir().display(),
         configs.join(" "),
-    ))?;
+    ));
     if plan.iter().any(NodePlan::has_seat) {
         context.console.line(format_args!(
             "\nCopy {SEAT_KEY} from each node's old folder to its new one. If a key is lost, remove the\n\
              section [committee] from that node's node.toml, and give its seat a new key when the cluster\n\
              runs (`aegis committee rotate-key`)."
-))?;
+        ));
     }
-    settings.show(context)
+    settings.show(context);
+    Ok(())
 }
 
 fn find(dir: &Path) -> Result<ClusterFolder, Failure> {

@@ -18,7 +18,6 @@ use crate::auditor::verify::export::{VerifiedExport, verify_silently};
 use crate::connection::context::Context;
 use crate::connection::electors::shown;
 use crate::connection::orders::OrderSigner;
-use crate::operator::agent::done;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::voter::acts::give;
@@ -108,7 +107,7 @@ pub(super) async fn record_export(
          their ballots, so keep copies of the folder.",
         listed.len()
     );
-    done(context, &answer, words)
+    context.console.show_answer(&answer, words)
 }
 
 /// Only the node says that a bundle is gone, and nobody can recount its decision once the electors are deleted.
@@ -253,5 +252,5 @@ pub(super) async fn delete(
     let words = format_args!(
         "{id}: the space {name} is closed, and is deleted on {due}.\nTo keep it: aegis act withdraw-erasure {id}"
     );
-    done(context, &answer.raw, words)
+    context.console.show_answer(&answer.raw, words)
 }

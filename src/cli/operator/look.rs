@@ -13,7 +13,6 @@ use clap::{Args, ValueEnum};
 
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
-use crate::operator::agent::done;
 use crate::terminal::failure::{Exit, Failure};
 use crate::voter::acts::give;
 
@@ -112,17 +111,14 @@ pub(crate) async fn run(
         last = Some(give(context, client, &args.by, act).await?);
     }
     if let Some(answer) = last {
-        return done(
-            context,
-            &answer,
-            format_args!("Changed the look of {}.", args.name),
-        );
+        return context
+            .console
+            .show_answer(&answer, format_args!("Changed the look of {}.", args.name));
     }
     let looks = client.looks(&args.name).await?;
-    if context.wants_json() {
-        return context.show_json(&looks.raw);
-    }
-    context.console.line(render(looks.value.into_own()))
+    context
+        .console
+        .show_answer(&looks.raw, render(looks.value.into_own()))
 }
 
 /// Reads the file of a logo, and refuses it before any part of the look has changed.

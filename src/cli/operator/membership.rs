@@ -14,9 +14,6 @@ const QUORUM_RISK: &str = "quorum_risk";
 /// Options that confirm a dangerous change.
 #[derive(Clone, Copy, Debug, Args)]
 pub(crate) struct Consent {
-    /// Do not ask for confirmation
-    #[arg(short, long)]
-    yes: bool,
     /// Do it even if the next failure of a node could then stop the cluster
     #[arg(long)]
     force: bool,
@@ -64,34 +61,21 @@ impl MembershipChange {
         client: &Client,
         consent: Consent,
     ) -> Result<(), Failure> {
-        if !consent.yes && !context.console.confirm(&self.question())? {
+        if !context.console.confirm(&self.question())? {
             return Err(Failure::not_confirmed("--yes"));
         }
         let answer = match self.send(client, consent.force).await {
             Err(ClientError::Refused(problem)) if problem.code == QUORUM_RISK => {
                 context
                     .console
-                    .note(format_args!("warning: {}", plain(&problem.detail)))?;
-                if !context.console.confirm("Continue anyway?")? {
+                    .note(format_args!("warning: {}", plain(&problem.detail)));
+                if !context.console.confirm_despite_yes("Continue anyway?")? {
                     return Err(Failure::not_confirmed("--force"));
                 }
                 self.send(client, true).await?
             }
             other => other?,
         };
-        done(context, &answer, &self.outcome())
-    }
-}
-
-/// Prints the node's answer as JSON, or `words` for people.
-pub(crate) fn done(
-    context: &mut Context<'_>,
-    answer: &NodeAnswer,
-    words: &str,
-) -> Result<(), Failure> {
-    if context.wants_json() {
-        context.show_json(answer)
-    } else {
-        context.console.line(words)
+        context.console.show_answer(&answer, self.outcome())
     }
 }

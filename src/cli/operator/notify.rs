@@ -106,14 +106,20 @@ async fn serve(
         true => ", and the members who have entered an address",
         false => "",
     };
-    context.console.line(format_args!(
-        "notifying webhooks: {webhooks}, approvers: {approvers}, voters: {voters}{members}"
-    ))?;
+    context.console.show(
+        &json!({"webhooks": webhooks, "approvers": approvers, "voters": voters}),
+        format_args!(
+            "notifying webhooks: {webhooks}, approvers: {approvers}, voters: {voters}{members}"
+        ),
+    )?;
     loop {
         tokio::select! {
             note = notifier.next_note() => match note? {
-                Some(note) => context.console.note(note)?,
-                None => return context.console.note("no webhook wants more events"),
+                Some(note) => context.console.note(note),
+                None => {
+                    context.console.note("no webhook wants more events");
+                    return Ok(());
+                }
             },
             () = stop.asked() => return Ok(()),
         }
@@ -125,11 +131,9 @@ fn status(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), Failur
     let webhooks = webhooks.iter().map(WebhookSubscription::status);
     let webhooks = webhooks.collect::<Result<Vec<_>, _>>()?;
     let key = webhooks.last().map(|webhook| &webhook.public_key);
-    if context.wants_json() {
-        let rows: Vec<_> = webhooks.iter().map(status_json).collect();
-        let status = json!({"webhooks": rows, "public_key": key});
-        return context.console.json(&status);
-    }
+    let rows: Vec<_> = webhooks.iter().map(status_json).collect();
+    let status = json!({"webhooks": rows, "public_key": key});
+    context.console.json(&status)?;
     let mut table = TextTable::new(&["WEBHOOK", "STATE", "NEXT EVENT", "REFUSED", "SECRET"]);
     for webhook in &webhooks {
         let next = webhook.next.map(|next| next.to_string());
@@ -141,17 +145,16 @@ fn status(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), Failur
             &webhook.secret_file.display(),
         ]);
     }
-    context.console.line(table)?;
+    context.console.line(table);
     for WebhookStatus { name, refused, .. } in &webhooks {
         for (at, reason) in refused {
-            context
-                .console
-                .line(format_args!("{name}: {at}: {reason}"))?;
+            context.console.line(format_args!("{name}: {at}: {reason}"));
         }
     }
-    key.map_or(Ok(()), |key| {
-        context.console.line(format_args!("public key: {key}"))
-    })
+    if let Some(key) = key {
+        context.console.line(format_args!("public key: {key}"));
+    }
+    Ok(())
 }
 
 const fn state(webhook: &WebhookStatus) -> &'static str {
@@ -166,7 +169,7 @@ fn status_json(webhook: &WebhookStatus) -> Value {
         "state": state(webhook),
         "next": webhook.next.map(|next| next.to_string()),
         "refused": refused.collect::<Vec<_>>(),
-        "secret": webhook.secret_file,
+        "secret": webhook.secret_file.to_string_lossy(),
     })
 }
 
@@ -177,20 +180,18 @@ async fn cluster_of(client: &Client) -> Result<NotifyingCluster, Failure> {
 async fn test(context: &mut Context<'_>, config: &NotifyConfig) -> Result<(), Failure> {
     let cluster = cluster_of(&context.client()?).await?;
     let answers = try_receivers(config, &cluster).await?;
-    if context.wants_json() {
-        let receivers = answers.iter().map(
-            |one| json!({"receiver": one.receiver, "taken": one.is_accepted, "answer": one.answer}),
-        );
-        let receivers: Vec<_> = receivers.collect();
-        context.console.json(&json!({"receivers": receivers}))?;
-    } else {
-        let mut table = TextTable::new(&["RECEIVER", "ACCEPTED", "ANSWER"]);
-        for one in &answers {
-            let accepted = if one.is_accepted { "yes" } else { "no" };
-            table.row(&[&one.receiver, &accepted, &one.answer]);
-        }
-        context.console.line(table)?;
+    let mut table = TextTable::new(&["RECEIVER", "ACCEPTED", "ANSWER"]);
+    for one in &answers {
+        let accepted = if one.is_accepted { "yes" } else { "no" };
+        table.row(&[&one.receiver, &accepted, &one.answer]);
     }
+    let receivers = answers.iter().map(
+        |one| json!({"receiver": one.receiver, "taken": one.is_accepted, "answer": one.answer}),
+    );
+    let receivers: Vec<_> = receivers.collect();
+    context
+        .console
+        .show(&json!({"receivers": receivers}), table)?;
     match answers.iter().filter(|one| !one.is_accepted).count() {
         0 => Ok(()),
         failed => Err(Failure::say(
@@ -218,12 +219,15 @@ async fn resend(
             .collect(),
     };
     if places.is_empty() {
-        return context.console.note("the webhook has refused no events");
+        context.console.note("the webhook has refused no events");
+        return context.console.json(&json!({"accepted": []}));
     }
     let cluster = cluster_of(&client).await?;
+    let mut accepted = Vec::new();
     for place in places {
         let id = subscription.resend(&client, &cluster, place).await?;
-        context.console.line(format_args!("{id} was accepted"))?;
+        context.console.line(format_args!("{id} was accepted"));
+        accepted.push(id.to_string());
     }
-    Ok(())
+    context.console.json(&json!({"accepted": accepted}))
 }

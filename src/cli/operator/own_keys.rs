@@ -132,12 +132,18 @@ impl OwnKeysArgs {
         let mut taker = shell(&line)
             .stdin(Stdio::piped())
             .stdout(Stdio::null())
-            .spawn()?;
+            .spawn()
+            .map_err(Failure::context("cannot run sh"))?;
         let sent = pack(
             dir,
             BufWriter::new(taker.stdin.take().expect("it is a pipe")),
         );
-        if !taker.wait()?.success() || sent.is_err() {
+        if !taker
+            .wait()
+            .map_err(Failure::context("cannot run sh"))?
+            .success()
+            || sent.is_err()
+        {
             let again = format!("tar -C {} -c . | {line}", quoted(&dir.to_string_lossy()));
             let what = format_args!("{host} has not taken its files; deliver them with: {again}");
             return Err(Failure::say(Exit::Failed, what));
@@ -183,7 +189,10 @@ fn ask_for_keys(
     let (line, mut told) = (remote_line(through, host, "keys"), None);
     let end = Instant::now() + Duration::from_secs(context.global.timeout);
     loop {
-        let output = shell(&line).stdin(Stdio::null()).output()?;
+        let output = shell(&line)
+            .stdin(Stdio::null())
+            .output()
+            .map_err(Failure::context("cannot run sh"))?;
         let keys = output
             .status
             .success()
@@ -206,7 +215,7 @@ fn ask_for_keys(
         if told.as_ref() != Some(&reason) {
             context
                 .console
-                .note(format_args!("Waiting for {host}: {reason}"))?;
+                .note(format_args!("Waiting for {host}: {reason}"));
         }
         told = Some(reason);
         thread::sleep(PAUSE);

@@ -16,6 +16,7 @@ use aegis_crypto::Jwk;
 use aegis_ledger::SeatName;
 use aegis_node::folder::{NodePlan, RecordedNode, Register};
 use clap::Args;
+use serde_json::json;
 use tokio::time::Instant;
 
 use crate::author::propose::Author;
@@ -48,9 +49,8 @@ pub(crate) struct ReplaceArgs {
     /// The new public key for the old node's committee seat, if the operator's folder does not have it
     #[arg(long, value_name = "JWK", value_parser = crate::terminal::jwk::parse_jwk)]
     seat_key: Option<Jwk>,
-    /// Do not ask for confirmation
-    #[arg(short, long)]
-    yes: bool,
+    #[arg(skip)]
+    is_confirmed: bool,
     #[command(flatten)]
     author: Author,
 }
@@ -63,7 +63,7 @@ impl ReplaceArgs {
             peer_address: Some(new.peer_address()),
             api_address: Some(new.api_address()),
             seat_key,
-            yes: true,
+            is_confirmed: true,
             author: Author::default(),
         }
     }
@@ -159,7 +159,7 @@ pub(crate) async fn run(
     check_known(&status, (old, new), recorded.contains_key(&old.0))?;
     let voters_before = voters(&status.members);
     let question = format!("Replace node {old} by node {new}? Node {old} cannot come back.");
-    if !args.yes && !context.console.confirm(&question)? {
+    if !args.is_confirmed && !context.console.confirm(&question)? {
         return Err(Failure::not_confirmed("--yes"));
     }
     let old_key = recorded.get(&old.0).and_then(|node| node.seat_key);
@@ -212,10 +212,9 @@ pub(crate) async fn run(
                     api_address: api_address.clone(),
                 };
                 client.add_learner(&learner).await?;
-                note(
-                    context,
-                    format_args!("Added node {new} at {}.", plain(peer_address)),
-                )?;
+                context
+                    .console
+                    .note(format_args!("Added node {new} at {}.", plain(peer_address)));
             }
             Task::CatchUp(lag) => {
                 if is_new {
@@ -228,7 +227,7 @@ pub(crate) async fn run(
                         }
                         Some(lag) => format!("is {lag} log entries behind."),
                     };
-                    note(context, format_args!("Node {new} {words}"))?;
+                    context.console.note(format_args!("Node {new} {words}"));
                 }
                 tokio::time::sleep(POLL).await;
             }
@@ -247,25 +246,26 @@ pub(crate) async fn run(
             }
             Task::Done => {
                 if !votes(new) {
-                    note(
-                        context,
+                    context.console.note(
                         format_args!(
                             "Node {new} does not vote. If node {old} was a voter, run `aegis cluster promote {new}`."
                         ),
-                    )?;
+                    );
                 }
                 let voters = voters(members);
                 if voters != voters_before && voters.is_multiple_of(2) {
-                    note(
-                        context,
+                    context.console.note(
                         format_args!(
                             "warning: the cluster had {voters_before} voting nodes, and now has {voters}; an odd number is better"
                         ),
-                    )?;
+                    );
                 }
-                return context.console.line(format_args!(
-                    "Node {new} has replaced node {old}. Stop node {old} and delete its folder."
-                ));
+                return context.console.show(
+                    &json!({"old": old, "new": new, "replaced": true}),
+                    format_args!(
+                        "Node {new} has replaced node {old}. Stop node {old} and delete its folder."
+                    ),
+                );
             }
         }
         shown = Some(step);
@@ -294,10 +294,6 @@ fn voters(members: &[Member]) -> usize {
     members.iter().filter(|member| member.votes()).count()
 }
 
-fn note(context: &mut Context<'_>, words: std::fmt::Arguments<'_>) -> Result<(), Failure> {
-    context.console.note(words)
-}
-
 /// Sends a change. If the cluster refuses it only for now, returns after a pause, so that the caller tries again.
 /// Returns the refusal of a change that would put the quorum at risk.
 async fn change(
@@ -307,7 +303,7 @@ async fn change(
     force: bool,
 ) -> Result<Option<ClientError>, Failure> {
     match change.send(client, force).await {
-        Ok(_) => note(context, format_args!("{}", change.outcome()))?,
+        Ok(_) => context.console.note(change.outcome()),
         Err(ClientError::Refused(problem))
             if ["lagging", "change_in_progress", "unreachable"]
                 .contains(&problem.code.as_str()) =>
@@ -442,7 +438,9 @@ async fn give_seat(
 ) -> Result<(), Failure> {
     warn_of_lost_quorum(context, client).await?;
     let id = propose_key_once(client, &args.author, name, key).await?;
-    context.console.line(format_args!(
+    let waiting =
+        json!({"old": args.old, "new": args.new, "replaced": false, "proposal_id": id.to_string()});
+    context.console.show(&waiting, format_args!(
         "{id} proposes to give the committee seat {name} to node {}. The agents must approve it:\n  \
          aegis vote {id} for --agent ID --key FILE\n\
          When it is approved and certified (see `aegis results {id}`), run this command again to finish.",

@@ -248,7 +248,6 @@ fn create_nodes(
     let delivered = args.own.deliver_all(folder, nodes);
 
     if context.wants_json() {
-        settings.show(context)?;
         context.console.json(&json!({
             "cluster_id": snapshot.cluster_id,
             "incarnation": restored.incarnation,
@@ -269,7 +268,6 @@ fn create_nodes(
             "nodes": new.places,
             "settings": settings,
         }))?;
-        return delivered;
     }
     context.console.line(format_args!(
         "Restored {} up to index {} as incarnation {}, in {}.\n\
@@ -278,16 +276,16 @@ fn create_nodes(
         restored.index,
         restored.incarnation,
         folder.dir().display()
-    ))?;
+    ));
 
     let console = &mut context.console;
-    console.line(report::ended_text(&restored, args.newer.is_some()))?;
+    console.line(report::ended_text(&restored, args.newer.is_some()));
     if let Some(seats) = SeatCount::new(seats.len()).filter(|_| !lost.is_empty()) {
-        console.line(seats::lost_seats_text(seats, kept, &lost))?;
+        console.line(seats::lost_seats_text(seats, kept, &lost));
     }
-    console.line(new.text())?;
-    settings.show(context)?;
-    show_start(context, folder, nodes)?;
+    console.line(new.text());
+    settings.show(context);
+    show_start(context, folder, nodes);
     delivered
 }
 

@@ -75,9 +75,10 @@ async fn wait_for_files(context: &mut Context<'_>, args: &ServeArgs) -> Result<b
         "Waiting for {}. On the operator's machine, run `aegis init --through`.",
         args.config.display()
     );
-    context.console.note(waits)?;
+    context.console.note(waits);
     let arrival = async {
-        while !args.config.try_exists()? {
+        let unreadable = || Failure::context(format!("cannot read {}", args.config.display()));
+        while !args.config.try_exists().map_err(unreadable())? {
             tokio::time::sleep(POLL).await;
         }
         Ok(true)
@@ -97,7 +98,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &ServeArgs) -> Result<(), Fai
     {
         context
             .console
-            .note(format_args!("Moved the node's files to {}.", old.display()))?;
+            .note(format_args!("Moved the node's files to {}.", old.display()));
     }
     if args.wait && !args.config.exists() && !block_on(wait_for_files(context, args))? {
         return Ok(());

@@ -49,10 +49,7 @@ pub(crate) async fn run(
 }
 
 fn show(context: &mut Context<'_>, file: &Path, summary: &SnapshotSummary) -> Result<(), Failure> {
-    if context.wants_json() {
-        return context.console.json(summary);
-    }
-    context.console.line(render(file, summary))
+    context.console.show(summary, render(file, summary))
 }
 
 fn render(file: &Path, summary: &SnapshotSummary) -> String {

@@ -20,7 +20,7 @@ use crate::connection::context::{Context, show_list};
 use crate::connection::deciders;
 use crate::connection::orders::OrderSigner;
 use crate::connection::space::changed_agent;
-use crate::operator::agent::{self, done};
+use crate::operator::agent;
 use crate::operator::leaving::{self, ballot_retention};
 use crate::operator::look::{self, LookArgs};
 use crate::terminal::failure::{Exit, Failure};
@@ -270,9 +270,10 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
             };
             let count = members.len();
             let agents = if count == 1 { "agent" } else { "agents" };
-            return context.console.line(format_args!(
-                "{did} {count} {agents} {to} the group {group}."
-            ));
+            return context.console.show(
+                &json!({"group": group, "agents": members}),
+                format_args!("{did} {count} {agents} {to} the group {group}."),
+            );
         }
         SpaceCommand::Create {
             name,
@@ -284,17 +285,13 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
                 space: name.clone(),
                 public: *public,
             };
-            let answer = give(context, &client, by, create.into()).await?;
-            deciders::warn_if_missing(&mut context.console, &client).await?;
-            if !limits.is_any() {
-                return done(context, &answer, format_args!("Created the space {name}."));
+            give(context, &client, by, create.into()).await?;
+            deciders::warn_if_missing(&mut context.console, &client).await;
+            if limits.is_any() {
+                let limit = limits.into_command(name, Quota::default());
+                give(context, &client, by, limit.into()).await?;
             }
-            let words = format!("Created the space {name}.");
-            (
-                by,
-                limits.into_command(name, Quota::default()).into(),
-                words,
-            )
+            return show_created(context, &client, name).await;
         }
         SpaceCommand::Quota { name, limits, by } => {
             let answer = client.space_named(name).await?;
@@ -361,7 +358,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
         }
     };
     let answer = give(context, &client, by, act).await?;
-    done(context, &answer, format_args!("{words}"))
+    context.console.show_answer(&answer, words)
 }
 
 /// Whether an agent is the only owner of its space. The space `default` has no owner at first.
@@ -373,6 +370,26 @@ async fn is_last_owner(client: &Client, agent: &AgentId) -> Result<bool, Failure
     let others = client.agents().await?.into_iter();
     let mut others = others.filter(|one| one.agent_id != *agent && is_owner(one));
     Ok(!others.any(|one| one.agent_id.space() == agent.space()))
+}
+
+async fn show_created(
+    context: &mut Context<'_>,
+    client: &Client,
+    name: &Name,
+) -> Result<(), Failure> {
+    let mut created = json!({"space": name, "id": null});
+    if context.wants_json() {
+        // An administrator's key can create a space that only a token can read.
+        match client.space_named(name).await {
+            Ok(space) => created["id"] = json!(space.id),
+            Err(error) => context
+                .console
+                .warn(format_args!("the space's id is unknown: {error}")),
+        }
+    }
+    context
+        .console
+        .show(&created, format_args!("Created the space {name}."))
 }
 
 /// Lists the members of the client's space.
@@ -395,7 +412,8 @@ async fn members(context: &mut Context<'_>, client: &Client) -> Result<(), Failu
             &member.name,
         ]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }
 
 /// Reads a file with an id on each line.
@@ -422,7 +440,8 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
         let readers = if space.public { "all" } else { "members" };
         table.row(&[&space.space, &space.members, &readers, &space.id]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }
 
 async fn show(
@@ -431,42 +450,45 @@ async fn show(
     space: &Answer<Space>,
 ) -> Result<(), Failure> {
     if context.wants_json() {
-        return context.show_json(&space.raw);
+        return context.console.json_answer(&space.raw);
     }
-    context.console.line(render(space))?;
+    context.console.line(render(space));
     // Older nodes do not have this route.
     let size = match client.read(&spaces::SIZE.of(&space.space)).await {
         Err(error) if error.refusal() == Some("not_found") => return Ok(()),
         Ok(size) => size.value.stored_bytes,
-        Err(error) => context
-            .console
-            .warn(format_args!("the stored bytes are unknown: {error}"))
-            .map(|()| None)?,
+        Err(error) => {
+            context
+                .console
+                .warn(format_args!("the stored bytes are unknown: {error}"));
+            None
+        }
     };
     if let Some(bytes) = size {
         context.console.line(format_args!(
             "{:<16}{bytes} bytes before compression",
             "stored"
-        ))?;
+        ));
     }
-    match ballot_retention(client, Some(&space.id)).await? {
-        Some(rule) => context.console.line(render_retention(&rule)),
-        None => Ok(()),
+    if let Some(rule) = ballot_retention(client, Some(&space.id)).await? {
+        context.console.line(render_retention(&rule));
     }
+    Ok(())
 }
 
 /// The space `default` has no record and no limits, but it can have a rule of retention.
 async fn show_default(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     let rule = ballot_retention(client, None).await?;
-    if context.wants_json() {
-        return context
-            .console
-            .json(&json!({"space": DEFAULT_SPACE, "ballots": rule}));
-    }
     context
         .console
-        .line("default, the space of all members who are in no other")?;
-    rule.map_or(Ok(()), |rule| context.console.line(render_retention(&rule)))
+        .json(&json!({"space": DEFAULT_SPACE, "ballots": rule}))?;
+    context
+        .console
+        .line("default, the space of all members who are in no other");
+    if let Some(rule) = rule {
+        context.console.line(render_retention(&rule));
+    }
+    Ok(())
 }
 
 fn render_retention(rule: &BallotRetention) -> String {

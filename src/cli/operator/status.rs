@@ -19,6 +19,7 @@ use crate::connection::context::Context;
 use crate::connection::deciders;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
+use crate::terminal::options::SharedOption as _;
 use crate::terminal::table::TextTable;
 
 /// The time limit for the additional request to the leader.
@@ -29,9 +30,8 @@ pub(crate) struct StatusArgs {
     /// Update the output until Ctrl-C
     #[arg(long)]
     watch: bool,
-    /// With --watch: the seconds between two updates
-    #[arg(long, value_name = "SECONDS", default_value_t = 1, requires = "watch",
-          value_parser = clap::value_parser!(u64).range(1..=3600))]
+    /// With --watch: the time between two updates, in seconds or like 2m
+    #[arg(long, seconds(1..=3600), default_value_t = 1, requires = "watch")]
     interval: u64,
 }
 
@@ -42,13 +42,14 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &StatusArgs) -> Result<
     }
     let (client, answer) = first_status(&client).await?;
     if context.wants_json() {
-        return context.show_json(&answer.raw);
+        return context.console.json_answer(&answer.raw);
     }
     let status = ask_leader(&client, answer.value).await?;
     let absences = absences::describe(&client, &status).await?;
     context
         .console
-        .line(format!("{}{absences}", render(&status)))
+        .line(format!("{}{absences}", render(&status)));
+    Ok(())
 }
 
 async fn ask(client: &Client) -> Result<ClusterStatus, ClientError> {
@@ -89,7 +90,7 @@ async fn watch(
     interval: Duration,
 ) -> Result<(), Failure> {
     let mut ticks = tokio::time::interval(interval);
-    loop {
+    while !context.console.out_is_lost() {
         let json = context.wants_json();
         let shown = async {
             ticks.tick().await;
@@ -105,29 +106,22 @@ async fn watch(
             }
         };
         let shown = tokio::select! {
-            stopped = tokio::signal::ctrl_c() => return Ok(stopped?),
+            stopped = tokio::signal::ctrl_c() => return stopped.map_err(Failure::context("cannot listen for signals")),
             shown = shown => shown,
         };
         match shown {
-            Ok(StatusOutput::Json(answer)) => context.show_json(&answer)?,
-            Ok(StatusOutput::Table(status)) => redraw(context, &render(&status))?,
+            Ok(StatusOutput::Json(answer)) => context.console.json_answer(&answer)?,
+            Ok(StatusOutput::Table(status)) => context.console.redraw(render(&status)),
             Err(error) if json => return Err(error.into()),
-            Err(error) => redraw(context, &Failure::from(error).to_string())?,
+            Err(error) => context.console.redraw(Failure::from(error)),
         }
     }
+    Ok(())
 }
 
 enum StatusOutput {
     Json(NodeAnswer),
     Table(Box<ClusterStatus>),
-}
-
-fn redraw(context: &mut Context<'_>, text: &str) -> Result<(), Failure> {
-    if context.console.out_is_terminal() {
-        context.console.redraw(text)
-    } else {
-        context.console.line(text)
-    }
 }
 
 /// Renders a status as text.

@@ -129,15 +129,15 @@ impl TakenSettings {
     }
 
     /// Writes the report. With `-o json` it writes only the warnings, to standard error.
-    pub(crate) fn show(&self, context: &mut Context<'_>) -> Result<(), Failure> {
+    pub(crate) fn show(&self, context: &mut Context<'_>) {
         let warnings = self.warnings.iter().map(|it| format!("WARNING: {it}"));
         let mut warnings = warnings.collect::<Vec<_>>();
         if context.wants_json() {
-            return warnings.iter().try_for_each(|it| context.console.note(it));
+            warnings.iter().for_each(|it| context.console.note(it));
         }
         let mut lines = self.lines();
         lines.append(&mut warnings);
-        context.console.line(format_args!("\n{}", lines.join("\n")))
+        context.console.line(format_args!("\n{}", lines.join("\n")));
     }
 
     fn lines(&self) -> Vec<String> {

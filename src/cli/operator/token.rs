@@ -40,7 +40,7 @@ pub(crate) struct IssueArgs {
     #[arg(long)]
     name: Option<String>,
     /// How long the token is valid, like 12h or 90d; by default until you revoke it
-    #[arg(long = "for", value_name = "TIME", value_parser = parse_seconds, conflicts_with = "until")]
+    #[arg(long = "for", value_name = "DURATION", value_parser = parse_seconds, conflicts_with = "until")]
     seconds: Option<u64>,
     /// When the token expires, like 2027-12-31T23:59:59Z
     #[arg(long, value_name = "MOMENT", value_parser = parse_moment)]
@@ -74,11 +74,11 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &TokenCommand) -> Re
         TokenCommand::Issue(args) => args.issue(context, &client).await,
         TokenCommand::List => list(context, &client).await,
         TokenCommand::End { token } => {
-            let answer = client.revoke_token(*token).await?;
-            if context.wants_json() {
-                return context.show_json(&answer);
-            }
-            context.console.line(format_args!("Revoked {token}."))
+            client.revoke_token(*token).await?;
+            context.console.show(
+                &json!({"token_id": token.to_string()}),
+                format_args!("Revoked {token}."),
+            )
         }
     }
 }
@@ -102,7 +102,7 @@ impl IssueArgs {
         if let (Some(role), Some(space)) = (role, client.space()) {
             context.console.note(format_args!(
                 "note: a token for the role {role} is valid in the whole cluster, not only in the space {space}"
-            ))?;
+            ));
         }
         let holder = agent.as_ref().map(ToString::to_string);
         let holder = holder.or(role.map(|role| format!("the role {role}")));
@@ -142,17 +142,14 @@ pub(crate) async fn issue(
             receipt.token_id
         ))
     })?;
-    if context.wants_json() {
-        let mut shown = json!(request);
-        shown["token_id"] = json!(receipt.token_id);
-        shown["file"] = json!(out);
-        return context.console.json(&shown);
-    }
     let id = receipt.token_id;
-    context.console.line(format_args!(
-        "Wrote the token {id} for {holder} to {}.",
-        out.display()
-    ))
+    let mut shown = json!(request);
+    shown["token_id"] = json!(receipt.token_id);
+    shown["file"] = json!(out.to_string_lossy());
+    context.console.show(
+        &shown,
+        format_args!("Wrote the token {id} for {holder} to {}.", out.display()),
+    )
 }
 
 async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
@@ -180,5 +177,6 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
             &ends,
         ]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }

@@ -51,17 +51,9 @@ pub(super) async fn run(
             "wrote {}, which revokes {} of these certificates",
             file.display(),
             ids.len()
-        ))?;
+        ));
     }
-    context.console.note("this list is the node's word")?;
-    if context.wants_json() {
-        let items = rows.iter().map(|(status, it)| {
-            json!({"proposal_id": it.id.to_string(), "requester": it.requester.to_string(), "login": it.login, "until": it.until, "status": status})
-        });
-        return context
-            .console
-            .json(&json!({"certificates": items.collect::<Vec<_>>()}));
-    }
+    context.console.note("this list is the node's word");
     let mut table = TextTable::new(&["CERTIFICATE", "REQUESTER", "LOGIN", "EXPIRES BY", "STATUS"]);
     for (status, it) in &rows {
         table.row(&[
@@ -72,7 +64,11 @@ pub(super) async fn run(
             status,
         ]);
     }
-    context.console.line(table)
+    let items = rows.iter().map(|(status, it)| {
+            json!({"proposal_id": it.id.to_string(), "requester": it.requester.to_string(), "login": it.login, "until": it.until, "status": status})
+        });
+    let result = json!({"certificates": items.collect::<Vec<_>>()});
+    context.console.show(&result, table)
 }
 
 async fn status(client: &Client, certificate: &IssuedCertificate) -> Result<&'static str, Failure> {

@@ -64,9 +64,6 @@ pub(crate) struct ChangeArgs {
 pub(crate) struct EndArgs {
     /// The signer's name
     name: Name,
-    /// Do not ask for confirmation; required if there is no terminal
-    #[arg(long)]
-    yes: bool,
     #[command(flatten)]
     proposal: ProposalArgs,
 }
@@ -97,7 +94,7 @@ struct SettingArgs {
     #[arg(long, value_name = "NAME", value_delimiter = ',')]
     logins: Vec<String>,
     /// ssh, jwt: the longest time for which a signature may be valid; by default 1h
-    #[arg(long, value_name = "TIME", value_parser = parse_lifetime)]
+    #[arg(long, value_name = "DURATION", value_parser = parse_lifetime)]
     longest: Option<u32>,
     /// ssh: whether a request may ask for port forwarding, which a jump host needs
     #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true", hide_short_help = true)]
@@ -345,7 +342,7 @@ pub(super) async fn create(
         context.console.note(format_args!(
             "warning: all {need} people must approve, and nobody can approve their own request. So only others can \
              ask, and the signer is lost if one of its people is"
-        ))?;
+        ));
     }
     let signer = DecidingSigner {
         named: NamedSigner {
@@ -413,7 +410,7 @@ pub(super) async fn redefine(
     let id = draft.submit(context, client, args).await?;
     context
         .console
-        .note("once it takes effect, requests that are not signed yet must be made again")?;
+        .note("once it takes effect, requests that are not signed yet must be made again");
     print_id(context, id)
 }
 
@@ -429,8 +426,8 @@ pub(super) async fn end(
     context.console.note(match signer.definition.kind {
         SignerKind::Safe(_) => format!("warning: after {name} has ended, it can never pay from its Safe again"),
         _ => format!("warning: the key of {name} is lost for ever; a new signer with this name gets another one"),
-    })?;
-    if !args.yes && !context.console.confirm("Propose to end it?")? {
+    });
+    if !context.console.confirm("Propose to end it?")? {
         return Err(Failure::not_confirmed("--yes"));
     }
     let draft = SignerDraft::new(

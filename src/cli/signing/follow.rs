@@ -56,7 +56,7 @@ impl Follower<'_> {
                 Ok(Progress::Waiting(text)) => {
                     uncertified_since = None;
                     if text != shown {
-                        context.console.note(&text)?;
+                        context.console.note(&text);
                         shown = text;
                     }
                 }
@@ -158,7 +158,7 @@ impl Follower<'_> {
             let approved_by = with_reasons(&approval, &approval.approved_by);
             context
                 .console
-                .note(format_args!("approved by {approved_by}"))?;
+                .note(format_args!("approved by {approved_by}"));
         }
         Ok(Progress::Executed)
     }

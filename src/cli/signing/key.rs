@@ -23,6 +23,7 @@ use tokio::time::Instant;
 
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 
 const PAUSE: Duration = Duration::from_millis(250);
 
@@ -31,7 +32,7 @@ pub(crate) struct KeyArgs {
     /// The signer's name
     name: Name,
     /// The cluster's genesis document, from someone you trust. Without it, a dishonest node can name a key of its own
-    #[arg(long, value_name = "FILE", env = "AEGIS_GENESIS")]
+    #[arg(genesis())]
     genesis: Option<PathBuf>,
     /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
     /// Repeat the option for each file
@@ -64,7 +65,7 @@ pub(super) async fn run(
         None => {
             context
                 .console
-                .warn("without --genesis, a dishonest node can name a key of its own")?;
+                .warn("without --genesis, a dishonest node can name a key of its own");
             0
         }
     };
@@ -88,7 +89,7 @@ pub(super) async fn run(
     report
         .notes
         .iter()
-        .try_for_each(|note| context.console.note(note))?;
+        .for_each(|note| context.console.note(note));
     if confirmations < needed {
         let definition = report
             .defined_by
@@ -97,14 +98,13 @@ pub(super) async fn run(
         context.console.warn(format_args!(
             "only {confirmations} of the {needed} necessary nodes confirm that this is the present key of your space's \
              signer{definition}; name more with --endpoint"
-        ))?;
+        ));
     }
-    match context.wants_json() || report.lines.is_empty() {
-        true => context.console.json(&report.json),
-        false => report
-            .lines
-            .iter()
-            .try_for_each(|line| context.console.line(line)),
+    match report.lines.is_empty() {
+        true => context.console.deliver_json(&report.json),
+        false => context
+            .console
+            .deliver(&report.json, report.lines.join("\n") + "\n"),
     }
 }
 

@@ -11,6 +11,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use jiff::Timestamp;
 use serde_json::Value;
+use serde_json::value::RawValue;
 
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
@@ -32,7 +33,7 @@ pub(super) fn write(
             context.console.note(format_args!(
                 "kept {}, which may still be valid",
                 file.display()
-            ))?;
+            ));
         }
         Some(file) => {
             let unable = format!("cannot write {}", file.display());
@@ -43,28 +44,28 @@ pub(super) fn write(
             })?;
             context
                 .console
-                .note(format_args!("wrote {}", file.display()))?;
+                .note(format_args!("wrote {}", file.display()));
         }
         None => {}
     }
     match (lifetime, request) {
         (Some((what, until)), _) if has_expired => {
-            context.console.warn(format_args!("the {what} has expired at {}; ask again", local(until)))?;
+            context.console.warn(format_args!("the {what} has expired at {}; ask again", local(until)));
         }
-        (Some((what, until)), _) => context.console.note(format_args!("the {what} is valid until {}", local(until)))?,
+        (Some((what, until)), _) => context.console.note(format_args!("the {what} is valid until {}", local(until))),
         (None, Some(SignatureRequest::Safe(safe))) => context.console.note(format_args!(
             "anybody can send this data to {} on the chain {}, once the Safe has reached the nonce {}",
             safe.wallet.address, safe.wallet.chain_id, safe.nonce
-        ))?,
+        )),
         (None, _) => {}
     }
-    match file {
-        _ if context.wants_json() => context.show_json(&signature.raw),
-        Some(_) => Ok(()),
-        None => output
-            .lines()
-            .try_for_each(|line| context.console.line(plain(line))),
+    if file.is_some() {
+        return context.console.json_answer(&signature.raw);
     }
+    let text: String = output.lines().map(|line| plain(line) + "\n").collect();
+    context
+        .console
+        .deliver(&signature.raw.read::<&RawValue>()?, text)
 }
 
 /// Returns the name of an output that expires, and the time at which it does.

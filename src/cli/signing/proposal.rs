@@ -35,7 +35,7 @@ pub(crate) struct ProposalArgs {
     #[arg(long, value_name = "TEXT", hide_short_help = true)]
     reason: Option<String>,
     /// How long they have to answer; by default a day, or as the policy of the signer's category says
-    #[arg(long, value_name = "TIME", value_parser = parse_seconds, hide_short_help = true)]
+    #[arg(long, value_name = "DURATION", value_parser = parse_seconds, hide_short_help = true)]
     within: Option<u64>,
     #[command(flatten)]
     pub(crate) author: Author,
@@ -73,7 +73,7 @@ impl DecidingSigner {
             Err(error) if error.is_unknown_committee() => {
                 context.console.warn(format_args!(
                     "administrators have appointed the committee, so the definition of {name} is the node's word"
-                ))?;
+                ));
                 CertifiedDefinition::read(client, &CommitteeSource::Nodes, name, proposal).await
             }
             read => read,
@@ -157,11 +157,11 @@ impl<'a> SignerDraft<'a> {
         {
             context.console.note(format_args!(
                 "{change}\nthat {replaced} has the present definition is the node's word"
-            ))?;
+            ));
         }
         let id = *author.submit(client, &document).await?.proposal_id;
         if let Some(effect) = effect {
-            context.console.note(format_args!("{id}: {effect}"))?;
+            context.console.note(format_args!("{id}: {effect}"));
         }
         let definition = &self.signer.definition;
         let answer = match definition.category {
@@ -174,7 +174,7 @@ impl<'a> SignerDraft<'a> {
             Some(_) => format!("it needs {}: {answer}", deciders(definition)),
             None => format!("its people decide with: {answer}"),
         };
-        context.console.note(note)?;
+        context.console.note(note);
         Ok(id)
     }
 
@@ -216,10 +216,7 @@ impl<'a> SignerDraft<'a> {
 
 /// Prints the id of a new proposal, as the result of a command.
 pub(super) fn print_id(context: &mut Context<'_>, id: ProposalNo) -> Result<(), Failure> {
-    match context.wants_json() {
-        true => context
-            .console
-            .json(&json!({"proposal_id": id.to_string()})),
-        false => context.console.line(id),
-    }
+    context
+        .console
+        .show(&json!({"proposal_id": id.to_string()}), id)
 }

@@ -41,7 +41,7 @@ pub(super) struct RequestArgs {
     #[arg(long, hide_short_help = true)]
     forwarding: bool,
     /// ssh, jwt: how long it is valid; by default 1h, or the signer's limit if that is less
-    #[arg(long = "for", value_name = "TIME", value_parser = parse_lifetime)]
+    #[arg(long = "for", value_name = "DURATION", value_parser = parse_lifetime)]
     lifetime: Option<u32>,
     /// jwt: the action to approve, as a JSON object
     #[arg(long, value_name = "JSON")]

@@ -24,9 +24,10 @@ pub(super) async fn check_new_safe(
         Ok(safe) => safe,
         Err(failure) if rpc.is_typed() || failure.exit() == Exit::Negative => return Err(failure),
         Err(failure) => {
-            return context.console.warn(format_args!(
+            context.console.warn(format_args!(
                 "the Safe was not checked: {failure}\nif its version is below 1.3, making the seats its owners locks it for ever"
             ));
+            return Ok(());
         }
     };
     let (found, need) = (
@@ -36,7 +37,7 @@ pub(super) async fn check_new_safe(
     if found < need.into() {
         context.console.note(format_args!(
             "{need} owners must sign, but only {found} are seats so far; `aegis signer key {name}` prints their addresses"
-        ))?;
+        ));
     }
     warn_of_others(&mut context.console, name, &safe, seats)
 }
@@ -57,12 +58,13 @@ pub(super) fn warn_of_others(
         console.warn(format_args!(
             "these owners are no seats, and can pay without a decision {power}: {}",
             listed(&others)
-        ))?;
+        ));
     }
     safe.modules.iter().try_for_each(|module| {
         console.warn(format_args!(
             "the module {module} can pay without a decision; to remove it: aegis signer sync {name} --remove-module {module}"
-        ))
+        ));
+        Ok(())
     })
 }
 
@@ -79,7 +81,7 @@ pub(super) async fn check_call(
             .into_iter()
             .chain(chain.try_call(safe, call).await?),
     );
-    doubts.iter().try_for_each(|doubt| console.warn(doubt))?;
+    doubts.iter().for_each(|doubt| console.warn(doubt));
     match doubts.is_empty() || console.confirm_if_typed("Ask for it anyway?")? {
         true => Ok(()),
         false => Err(Failure::say(

@@ -100,7 +100,7 @@ struct AskedSignature {
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &SealArgs) -> Result<(), Failure> {
     let client = context.client()?;
-    context.console.note(NOTICE)?;
+    context.console.note(NOTICE);
     let asked = match (args.resume, &args.signer) {
         (Some(id), _) => AskedSignature::read(&client, id, args.out.clone())
             .await
@@ -117,7 +117,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SealArgs) -> Result<()
     if args.detach {
         context
             .console
-            .note(format_args!("to get the signature: {resume}"))?;
+            .note(format_args!("to get the signature: {resume}"));
         return print_id(context, asked.id);
     }
     let mut stop = StopSignals::new()?;
@@ -192,7 +192,7 @@ async fn ask(
                 }
                 context
                     .console
-                    .note(earlier_transaction(client, failure).await?)?;
+                    .note(earlier_transaction(client, failure).await?);
                 safe.nonce = safe.nonce.saturating_add(1);
                 draft.subject = SignerSubject::Sign(request.clone());
             }

@@ -40,7 +40,7 @@ pub(crate) enum SignerCommand {
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &SignerCommand) -> Result<(), Failure> {
     let client = &context.client()?;
-    context.console.note(NOTICE)?;
+    context.console.note(NOTICE);
     match command {
         SignerCommand::Create(args) => definition::create(context, client, args).await,
         SignerCommand::List => list(context, client).await,
@@ -56,28 +56,30 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SignerCommand) -> R
 async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     let list = client.signers().await?;
     if context.wants_json() {
-        return context.show_json(&list.raw);
+        return context.console.json_answer(&list.raw);
     }
     if list.signers.is_empty() {
-        return context.console.note(match list.is_allowed {
+        context.console.note(match list.is_allowed {
             true => "this space has no signers; to create one, see: aegis signer create --help",
             false => {
                 "this cluster does not allow signers; docs/signers.md explains how to allow them"
             }
         });
+        return Ok(());
     }
     let mut table = TextTable::new(&["SIGNER", "KIND", "MUST APPROVE", "DEFINED BY"]);
     for signer in &list.signers {
         let need = format!("{} of {}", signer.need, signer.people);
         table.row(&[&signer.name, &signer.kind, &need, &signer.defined_by]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }
 
 async fn show(context: &mut Context<'_>, client: &Client, name: &Name) -> Result<(), Failure> {
     let answer = client.signer(name).await?;
     if context.wants_json() {
-        return context.show_json(&answer.raw);
+        return context.console.json_answer(&answer.raw);
     }
     let definition = DecidingSigner::of(context, client, name, &answer)
         .await?
@@ -116,6 +118,7 @@ async fn show(context: &mut Context<'_>, client: &Client, name: &Name) -> Result
         facts,
         people: definition.people,
     };
-    context.console.line(signer_subject(&words).trim_end())?;
-    context.console.note("the definition is from a certified decision; that it is the newest one, and the rest, is the node's word")
+    context.console.line(signer_subject(&words).trim_end());
+    context.console.note("the definition is from a certified decision; that it is the newest one, and the rest, is the node's word");
+    Ok(())
 }

@@ -62,15 +62,16 @@ async fn people(
     answer: SignerAnswer,
 ) -> Result<(), Failure> {
     if answer.newcomers.is_empty() {
-        return context.console.note(format_args!(
+        context.console.note(format_args!(
             "nothing to do: {} has no group with new members",
             args.name
         ));
+        return Ok(());
     }
     context.console.note(format_args!(
         "new in the group: {}",
         listed(&answer.newcomers)
-    ))?;
+    ));
     let mut new = signer.definition.clone();
     let people = new.people.iter().cloned().chain(answer.newcomers).collect();
     set_people(&mut new, people);
@@ -110,9 +111,10 @@ async fn owners(
         (None, Some(change)) => ("Update the owners of", SafeAction::ChangeOwners(change)),
         (None, None) if knows_owners(&answer, &safe) => {
             let (need, of) = (safe.threshold, safe.owners.len());
-            return context.console.note(format_args!(
+            context.console.note(format_args!(
                 "nothing to do: all seats own the Safe, and {need} of its {of} owners must sign"
             ));
+            return Ok(());
         }
         // The cluster learns the owners from the transactions that it signs.
         (None, None) => ("Confirm the owners of", SafeAction::Empty),
@@ -134,7 +136,7 @@ async fn owners(
     })?;
     context.console.note(format_args!(
         "send the output of `aegis seal --resume {id}` to the Safe, then run this command again"
-    ))?;
+    ));
     print_id(context, id)
 }
 

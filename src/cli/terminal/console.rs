@@ -1,14 +1,20 @@
 //! Writes results to standard output and everything else to standard error, and asks the user questions.
+//!
+//! A command hands over its result as a value and as text, and the console prints one of them. Lost output does not
+//! interrupt the command, unless it is the command's product. [`Console::finish`] chooses the exit code (ADR 68).
 
 use std::fmt;
-use std::io::{self, BufRead as _, IsTerminal as _, Write};
+use std::io::{self, IsTerminal as _};
 use std::time::{Duration, Instant};
 
 pub(crate) use aegis_answers::plain;
-use aegis_client::{ClientError, ReportProgress, Reporter};
+use aegis_client::{ClientError, NodeAnswer, ReportProgress, Reporter};
 use serde::Serialize;
+use serde_json::json;
+use serde_json::value::RawValue;
 
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::stream::OutputStream;
 
 /// Clears the terminal and moves the cursor to the top left corner.
 const REDRAW: &str = "\x1b[H\x1b[2J";
@@ -22,43 +28,206 @@ const COUNT_LOG_INTERVAL: Duration = Duration::from_secs(10);
 
 /// Prints a note of a running service.
 pub(crate) fn note_for_operator(note: String) {
-    // The service continues even if nobody can read the note.
-    drop(Console::standard().note(note));
+    Console::standard().note(note);
+}
+
+/// The form in which results are printed.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum ResultForm {
+    Text,
+    Json,
+    /// The command has printed its only JSON document. The texts of further results go to standard error.
+    Notes,
 }
 
 pub(crate) struct Console {
-    out: Box<dyn Write + Send>,
-    err: Box<dyn Write + Send>,
-    out_is_terminal: bool,
-    err_is_terminal: bool,
+    out: OutputStream,
+    err: OutputStream,
     in_is_terminal: bool,
+    form: ResultForm,
+    /// `--yes` answers the questions.
+    assumes_yes: bool,
+    /// Standard output has a JSON document or a product, so `finish` adds nothing.
+    has_result: bool,
 }
 
 impl Console {
-    /// The console of this process.
-    pub(crate) fn standard() -> Self {
+    const fn new(out: OutputStream, err: OutputStream, in_is_terminal: bool) -> Self {
         Self {
-            out_is_terminal: io::stdout().is_terminal(),
-            err_is_terminal: io::stderr().is_terminal(),
-            in_is_terminal: io::stdin().is_terminal(),
-            out: Box::new(io::stdout()),
-            err: Box::new(io::stderr()),
+            out,
+            err,
+            in_is_terminal,
+            form: ResultForm::Text,
+            assumes_yes: false,
+            has_result: false,
         }
     }
 
-    pub(crate) const fn out_is_terminal(&self) -> bool {
-        self.out_is_terminal
+    /// The console of this process.
+    pub(crate) fn standard() -> Self {
+        Self::new(
+            OutputStream::standard_output(),
+            OutputStream::standard_error(),
+            io::stdin().is_terminal(),
+        )
     }
 
-    /// Writes results to standard output, and a newline.
-    pub(crate) fn line(&mut self, text: impl fmt::Display) -> Result<(), Failure> {
-        writeln!(self.out, "{text}")?;
-        Ok(self.out.flush()?)
+    pub(crate) fn with_options(self, wants_json: bool, assumes_yes: bool) -> Self {
+        let form = match wants_json {
+            true => ResultForm::Json,
+            false => ResultForm::Text,
+        };
+        Self {
+            form,
+            assumes_yes,
+            ..self
+        }
+    }
+
+    /// Prints how the command has ended, and chooses the exit code. The command's own failure counts before lost output.
+    pub(crate) fn finish(mut self, ended: Result<(), Failure>) -> Exit {
+        let ended = ended.and_then(|()| {
+            if !self.has_result {
+                self.json(&json!({"done": true}))?;
+            }
+            match self.out.storage_error().or(self.err.storage_error()) {
+                Some(_) => Err(Failure::say(
+                    Exit::Failed,
+                    "the command has done its work, but its output is incomplete",
+                )),
+                None => Ok(()),
+            }
+        });
+        let Err(failure) = ended else {
+            return Exit::Done;
+        };
+        let text = failure.to_string();
+        if !text.is_empty() {
+            self.note(format_args!("error: {text}"));
+        }
+        if let Some(problem) = failure.problem().filter(|_| self.form != ResultForm::Text) {
+            self.note(problem);
+        }
+        failure.exit()
+    }
+
+    pub(crate) fn wants_json(&self) -> bool {
+        self.form == ResultForm::Json
+    }
+
+    pub(crate) const fn out_is_terminal(&self) -> bool {
+        self.out.is_terminal
+    }
+
+    /// Returns true once a result was lost. A command that only watches stops then.
+    pub(crate) const fn out_is_lost(&self) -> bool {
+        self.out.error().is_some()
+    }
+
+    /// Warns of a full disk at once, since a service may not end for a long time.
+    fn write_result(&mut self, text: &str) {
+        let was_lost = self.out_is_lost();
+        self.out.write(text);
+        if let Some(error) = self.out.storage_error().filter(|_| !was_lost) {
+            self.warn(unwritten(error));
+        }
+    }
+
+    /// Prints a result as JSON or as text.
+    pub(crate) fn show(
+        &mut self,
+        value: &impl Serialize,
+        text: impl fmt::Display,
+    ) -> Result<(), Failure> {
+        self.line(text);
+        self.json(value)
+    }
+
+    /// Prints a node's answer unchanged, or as text.
+    pub(crate) fn show_answer(
+        &mut self,
+        answer: &NodeAnswer,
+        text: impl fmt::Display,
+    ) -> Result<(), Failure> {
+        self.line(text);
+        self.json_answer(answer)
+    }
+
+    /// Prints a line of a result's text, unless the user wants JSON.
+    pub(crate) fn line(&mut self, text: impl fmt::Display) {
+        match self.form {
+            ResultForm::Text => self.write_result(&format!("{text}\n")),
+            ResultForm::Json => {}
+            ResultForm::Notes => self.note(text),
+        }
+    }
+
+    /// Prints a result on one line, if the user wants JSON.
+    pub(crate) fn json(&mut self, value: &impl Serialize) -> Result<(), Failure> {
+        if self.wants_json() {
+            self.write_result(&json_line(value)?);
+            self.has_result = true;
+        }
+        Ok(())
+    }
+
+    /// Prints a node's answer unchanged, if the user wants JSON.
+    pub(crate) fn json_answer(&mut self, answer: &NodeAnswer) -> Result<(), Failure> {
+        match self.wants_json() && !answer.body.is_empty() {
+            true => self.json(&answer.read::<&RawValue>()?),
+            false => Ok(()),
+        }
+    }
+
+    /// Prints a command's only JSON document. The results of its further steps go to standard error.
+    pub(crate) fn last_json(&mut self, value: &impl Serialize) -> Result<(), Failure> {
+        self.json(value)?;
+        self.form = ResultForm::Notes;
+        Ok(())
+    }
+
+    /// Prints the command's product, such as a link or a signature, as JSON or as exactly this text. Fails if it is lost.
+    pub(crate) fn deliver(
+        &mut self,
+        value: &impl Serialize,
+        text: impl AsRef<[u8]>,
+    ) -> Result<(), Failure> {
+        match self.wants_json() {
+            true => self.deliver_json(value),
+            false => self.deliver_bytes(text),
+        }
+    }
+
+    /// Prints a product that is always JSON.
+    pub(crate) fn deliver_json(&mut self, value: &impl Serialize) -> Result<(), Failure> {
+        self.deliver_bytes(json_line(value)?)
+    }
+
+    /// Prints a product that is never JSON, since another program prescribes its format.
+    pub(crate) fn deliver_text(&mut self, text: impl AsRef<[u8]>) -> Result<(), Failure> {
+        if self.wants_json() {
+            self.warn("-o json has no effect on this command");
+        }
+        self.deliver_bytes(text)
+    }
+
+    /// Prints a product, or a piece of it, unchanged.
+    pub(crate) fn deliver_bytes(&mut self, bytes: impl AsRef<[u8]>) -> Result<(), Failure> {
+        self.out.write(bytes);
+        self.reserve_output()
+    }
+
+    /// Keeps standard output for a product or a protocol. Fails if output was lost already.
+    pub(crate) fn reserve_output(&mut self) -> Result<(), Failure> {
+        self.has_result = true;
+        self.out
+            .error()
+            .map_or(Ok(()), |error| Err(unwritten(error)))
     }
 
     /// Returns the mark for a check's result: ✓ or ✗ on a terminal, `ok` or `FAIL` elsewhere.
     pub(crate) const fn mark(&self, holds: bool) -> &'static str {
-        match (self.out_is_terminal, holds) {
+        match (self.out.is_terminal, holds) {
             (true, true) => "\u{2713}",
             (true, false) => "\u{2717}",
             (false, true) => "ok  ",
@@ -66,50 +235,42 @@ impl Console {
         }
     }
 
-    /// Writes bytes to standard output unchanged.
-    pub(crate) fn raw(&mut self, bytes: &[u8]) -> Result<(), Failure> {
-        self.out.write_all(bytes)?;
-        Ok(self.out.flush()?)
-    }
-
-    /// Writes a JSON document on a line of its own.
-    pub(crate) fn json(&mut self, value: &impl Serialize) -> Result<(), Failure> {
-        let text = serde_json::to_string(value).map_err(Failure::context("cannot write JSON"))?;
-        self.line(text)
-    }
-
-    /// Writes a command's only JSON document. The results of its further steps go to standard error.
-    pub(crate) fn last_json(&mut self, value: &impl Serialize) -> Result<(), Failure> {
-        self.json(value)?;
-        (self.out, self.out_is_terminal) = (Box::new(io::stderr()), self.err_is_terminal);
-        Ok(())
-    }
-
-    /// Clears the terminal and writes a text.
-    pub(crate) fn redraw(&mut self, text: impl fmt::Display) -> Result<(), Failure> {
-        self.line(format_args!("{REDRAW}{text}"))
+    /// Like [`line`](Self::line), but clears a terminal first.
+    pub(crate) fn redraw(&mut self, text: impl fmt::Display) {
+        let clear = if self.out.is_terminal { REDRAW } else { "" };
+        self.line(format_args!("{clear}{text}"));
     }
 
     /// Writes a line to standard error.
-    pub(crate) fn note(&mut self, text: impl fmt::Display) -> Result<(), Failure> {
-        Ok(self.write_note(text)?)
+    pub(crate) fn note(&mut self, text: impl fmt::Display) {
+        self.err.write(format!("{text}\n"));
     }
 
-    fn write_note(&mut self, text: impl fmt::Display) -> io::Result<()> {
-        writeln!(self.err, "{text}")?;
-        self.err.flush()
+    /// Writes a line to standard error that begins with `warning:`.
+    pub(crate) fn warn(&mut self, text: impl fmt::Display) {
+        self.note(format_args!("warning: {text}"));
     }
 
-    /// Asks the user to confirm something. Returns false if standard input is not a terminal.
-    pub(crate) fn confirm(&mut self, question: &str) -> Result<bool, Failure> {
-        if !self.in_is_terminal {
-            return Ok(false);
+    /// Returns the user's answer. There is none at the end of the input, or if the question or a note before it was lost.
+    fn ask(&mut self, question: &str, answers: &str) -> Result<Option<String>, Failure> {
+        if self.err.error().is_none() {
+            self.err.write(format!("{question} [{answers}] "));
         }
-        write!(self.err, "{question} [y/N] ")?;
-        self.err.flush()?;
-        let mut answer = String::new();
-        io::stdin().lock().read_line(&mut answer)?;
-        Ok(matches!(answer.trim(), "y" | "Y" | "yes"))
+        if self.err.error().is_some() {
+            return Ok(None);
+        }
+        let answer = io::stdin().lines().next().transpose();
+        answer.map_err(Failure::context("cannot read the answer"))
+    }
+
+    /// Asks the user to confirm something, unless `--yes` does. Returns false if standard input is not a terminal.
+    pub(crate) fn confirm(&mut self, question: &str) -> Result<bool, Failure> {
+        Ok(self.assumes_yes || self.confirm_despite_yes(question)?)
+    }
+
+    pub(crate) fn confirm_despite_yes(&mut self, question: &str) -> Result<bool, Failure> {
+        let is_yes = |answer: String| matches!(answer.trim(), "y" | "Y" | "yes");
+        Ok(self.in_is_terminal && self.ask(question, "y/N")?.is_some_and(is_yes))
     }
 
     /// Asks a question only if a person has typed the command, and returns true otherwise. A script that runs on a terminal
@@ -121,34 +282,26 @@ impl Console {
         }
     }
 
-    /// Writes a line to standard error that begins with `warning:`.
-    pub(crate) fn warn(&mut self, text: impl fmt::Display) -> Result<(), Failure> {
-        self.note(format_args!("warning: {text}"))
-    }
-
-    /// Prints a warning and asks the user whether to continue. Without a terminal, it only prints the warning and returns
-    /// true. Use [`confirm`](Self::confirm) for steps that need consent.
+    /// Prints a warning and asks the user whether to continue. Without a terminal or with `--yes`, it only prints the
+    /// warning and returns true. Use [`confirm`](Self::confirm) for steps that need consent.
     pub(crate) fn goes_on(&mut self, doubt: &str) -> Result<bool, Failure> {
-        if !self.in_is_terminal {
-            self.note(doubt)?;
+        if self.assumes_yes || !self.in_is_terminal {
+            self.note(doubt);
             return Ok(true);
         }
         self.confirm(&format!("{doubt}. Continue?"))
     }
 
-    /// Asks until one of the answers is typed. Returns `None` at the end of the input.
+    /// Asks until one of the answers is typed. Returns `None` if no answer can come.
     pub(crate) fn choose<'a>(
         &mut self,
         question: &str,
         answers: &[&'a str],
     ) -> Result<Option<&'a str>, Failure> {
         loop {
-            write!(self.err, "{question} [{}] ", answers.join("/"))?;
-            self.err.flush()?;
-            let mut typed = String::new();
-            if io::stdin().lock().read_line(&mut typed)? == 0 {
+            let Some(typed) = self.ask(question, &answers.join("/"))? else {
                 return Ok(None);
-            }
+            };
             if let Some(answer) = answers
                 .iter()
                 .find(|it| it.eq_ignore_ascii_case(typed.trim()))
@@ -179,14 +332,29 @@ impl Console {
     }
 }
 
+fn json_line(value: &impl Serialize) -> Result<String, Failure> {
+    Ok(serde_json::to_string(value).map_err(Failure::context("cannot write JSON"))? + "\n")
+}
+
+fn unwritten(error: &io::Error) -> Failure {
+    Failure::say(
+        Exit::Failed,
+        format_args!("cannot write the output: {error}"),
+    )
+}
+
 impl Reporter for Console {
     fn report(&mut self, note: &str) -> Result<(), ClientError> {
-        self.write_note(note).map_err(ClientError::Unreported)
+        self.note(note);
+        Ok(())
     }
 
     fn begin(&mut self, task: &str, total: u64) -> ReportProgress<'_> {
         let mut progress = self.progress(task, total);
-        Box::new(move |done| progress.at(done).map_err(ClientError::Unreported))
+        Box::new(move |done| {
+            progress.at(done);
+            Ok(())
+        })
     }
 }
 
@@ -198,25 +366,26 @@ pub(crate) struct ByteCount<'c> {
 }
 
 impl ByteCount<'_> {
-    pub(crate) fn at(&mut self, bytes: u64) -> Result<(), Failure> {
-        let (interval, start, end) = match self.console.err_is_terminal {
+    pub(crate) fn at(&mut self, bytes: u64) {
+        let (interval, start, end) = match self.console.err.is_terminal {
             true => (COUNT_INTERVAL, REWRITE, ""),
             false => (COUNT_LOG_INTERVAL, "", "\n"),
         };
         if self.updated.elapsed() < interval {
-            return Ok(());
+            return;
         }
         (self.updated, self.is_shown) = (Instant::now(), true);
-        write!(self.console.err, "{start}{} {bytes} bytes{end}", self.label)?;
-        Ok(self.console.err.flush()?)
+        self.console
+            .err
+            .write(format!("{start}{} {bytes} bytes{end}", self.label));
     }
 
     /// Ends the line on a terminal. Returns true if the download was long enough to be shown.
-    pub(crate) fn finish(self) -> Result<bool, Failure> {
-        if self.is_shown && self.console.err_is_terminal {
-            self.console.note("")?;
+    pub(crate) fn finish(self) -> bool {
+        if self.is_shown && self.console.err.is_terminal {
+            self.console.note("");
         }
-        Ok(self.is_shown)
+        self.is_shown
     }
 }
 
@@ -231,29 +400,27 @@ pub(crate) struct Progress<'c> {
 
 impl Progress<'_> {
     /// Shows how much is done, if that is a new step.
-    pub(crate) fn at(&mut self, done: u64) -> io::Result<()> {
-        let steps = if self.console.err_is_terminal {
+    pub(crate) fn at(&mut self, done: u64) {
+        let steps = if self.console.err.is_terminal {
             200
         } else {
             10
         };
         let step = share(done, self.total, steps);
         if self.shown == Some(step) {
-            return Ok(());
+            return;
         }
         self.shown = Some(step);
         let (label, total) = (&self.label, self.total);
-        if self.console.err_is_terminal {
+        if self.console.err.is_terminal {
             let bar = bar(done, total, PROGRESS_CHARS);
             let end = if done >= total { "\n" } else { "" };
-            write!(
-                self.console.err,
-                "{REWRITE}{label} {bar} {done}/{total}{end}"
-            )?;
+            self.console
+                .err
+                .write(format!("{REWRITE}{label} {bar} {done}/{total}{end}"));
         } else {
-            writeln!(self.console.err, "{label} {done}/{total}")?;
+            self.console.note(format_args!("{label} {done}/{total}"));
         }
-        self.console.err.flush()
     }
 }
 
@@ -283,6 +450,7 @@ pub(crate) fn bar(part: u64, whole: u64, chars: usize) -> String {
 
 #[cfg(test)]
 pub(crate) mod tests {
+    use std::io::Write;
     use std::sync::{Arc, Mutex};
 
     use super::*;
@@ -310,25 +478,45 @@ pub(crate) mod tests {
     /// Creates a console in memory. Returns it with its standard output and standard error.
     pub(crate) fn console(terminal: bool) -> (Console, Written, Written) {
         let (out, err) = (Written::default(), Written::default());
-        let console = Console {
-            out: Box::new(out.clone()),
-            err: Box::new(err.clone()),
-            out_is_terminal: terminal,
-            err_is_terminal: terminal,
-            in_is_terminal: false,
-        };
+        let stream = |written: &Written| OutputStream::new(written.clone(), terminal);
+        let console = Console::new(stream(&out), stream(&err), false);
         (console, out, err)
     }
 
     #[test]
     fn results_go_to_standard_output_and_notes_to_standard_error() {
         let (mut console, out, err) = console(false);
-        console.line("result").unwrap();
+        console.line("result");
         console.json(&vec![1, 2]).unwrap();
-        console.note("note").unwrap();
+        console.note("note");
         assert!(!console.confirm("sure?").unwrap());
-        assert_eq!(out.text(), "result\n[1,2]\n");
+        assert_eq!(out.text(), "result\n");
         assert_eq!(err.text(), "note\n");
+    }
+
+    #[test]
+    fn a_question_about_a_lost_note_means_no() {
+        /// Has space for a question, but not for a long note.
+        struct NearlyFull(Written);
+
+        impl Write for NearlyFull {
+            fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+                match bytes.len() {
+                    ..20 => self.0.write(bytes),
+                    _ => Err(io::ErrorKind::StorageFull.into()),
+                }
+            }
+
+            fn flush(&mut self) -> io::Result<()> {
+                Ok(())
+            }
+        }
+
+        let (mut console, _, err) = console(true);
+        console.err = OutputStream::new(NearlyFull(err.clone()), false);
+        console.note("This command will run: deploy");
+        assert_eq!(console.ask("Approve?", "y/N").unwrap(), None);
+        assert_eq!(err.text(), "");
     }
 
     #[test]
@@ -337,14 +525,14 @@ pub(crate) mod tests {
             let (mut console, _, err) = console(terminal);
             let mut progress = console.progress("ballots", 6_960);
             for done in 0..=6_960 {
-                progress.at(done).unwrap();
+                progress.at(done);
             }
             let text = err.text();
             assert_eq!(text.lines().count(), lines);
             assert!(text.ends_with("6960/6960\n"));
         }
         let (mut console, _, err) = console(false);
-        console.progress("nothing", 0).at(0).unwrap();
+        console.progress("nothing", 0).at(0);
         assert_eq!(err.text(), "nothing 0/0\n");
     }
 
@@ -352,11 +540,11 @@ pub(crate) mod tests {
     fn only_a_long_download_shows_its_bytes() {
         let (mut console, _, err) = console(false);
         let mut count = console.byte_count("snapshot");
-        count.at(1).unwrap();
+        count.at(1);
         count.updated -= COUNT_LOG_INTERVAL;
-        count.at(2).unwrap();
-        count.at(3).unwrap();
-        assert!(count.finish().unwrap());
+        count.at(2);
+        count.at(3);
+        assert!(count.finish());
         assert_eq!(err.text(), "snapshot 2 bytes\n");
     }
 

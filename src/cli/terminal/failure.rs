@@ -1,8 +1,9 @@
 //! Exit codes and error messages.
 
 use std::fmt;
-use std::io;
 use std::process::ExitCode;
+
+use serde_json::Value;
 
 /// The exit code of the process. Scripts rely on these numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -75,6 +76,7 @@ pub(crate) struct Failure {
     exit: Exit,
     error: Option<anyhow::Error>,
     advice: Option<String>,
+    problem: Option<Value>,
 }
 
 impl Failure {
@@ -84,9 +86,8 @@ impl Failure {
 
     pub(crate) fn new(exit: Exit, error: impl Into<anyhow::Error>) -> Self {
         Self {
-            exit,
             error: Some(error.into()),
-            advice: None,
+            ..Self::quiet(exit)
         }
     }
 
@@ -113,6 +114,7 @@ impl Failure {
             exit,
             error: None,
             advice: None,
+            problem: None,
         }
     }
 
@@ -148,9 +150,13 @@ impl Failure {
         self.error.as_ref()?.downcast_ref()
     }
 
-    /// Creates the failure for a closed standard output, as in `aegis ... | head`. The exit code is 0.
-    pub(crate) const fn output_closed() -> Self {
-        Self::quiet(Exit::Done)
+    /// Sets the problem document with which a server has refused the request.
+    pub(crate) fn with_problem(self, problem: Option<Value>) -> Self {
+        Self { problem, ..self }
+    }
+
+    pub(crate) fn problem(&self) -> Option<&Value> {
+        self.problem.as_ref()
     }
 
     #[must_use]
@@ -172,20 +178,10 @@ impl fmt::Display for Failure {
     }
 }
 
-/// Converts the errors of writing to standard output or standard error. All other I/O errors get a context with the
-/// file's name.
-impl From<io::Error> for Failure {
-    fn from(error: io::Error) -> Self {
-        if error.kind() == io::ErrorKind::BrokenPipe {
-            Self::output_closed()
-        } else {
-            Self::context("cannot write the output")(error)
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use std::io;
+
     use super::*;
 
     #[test]
@@ -209,17 +205,6 @@ mod tests {
         let cause = io::Error::new(io::ErrorKind::NotFound, "gone");
         let failure = Failure::context("cannot read x")(cause).advise("make it first");
         assert_eq!(failure.to_string(), "cannot read x: gone\nmake it first");
-        assert_eq!(failure.exit(), Exit::Failed);
-    }
-
-    #[test]
-    fn a_closed_pipe_is_not_an_error() {
-        let failure = Failure::from(io::Error::from(io::ErrorKind::BrokenPipe));
-        assert_eq!(
-            (failure.exit(), failure.to_string()),
-            (Exit::Done, String::new())
-        );
-        let failure = Failure::from(io::Error::from(io::ErrorKind::StorageFull));
         assert_eq!(failure.exit(), Exit::Failed);
     }
 }

@@ -3,9 +3,11 @@
 pub(crate) mod console;
 pub(crate) mod failure;
 pub(crate) mod jwk;
+pub(crate) mod options;
 pub(crate) mod runtime;
 pub(crate) mod shell;
 pub(crate) mod stop;
+mod stream;
 pub(crate) mod table;
 pub(crate) mod text_file;
 pub(crate) mod thumbprint;

@@ -20,5 +20,5 @@ pub(crate) fn run(
 ) -> Result<(), Failure> {
     let mut script = Vec::new();
     clap_complete::generate(args.shell, &mut words, "aegis", &mut script);
-    context.console.raw(&script)
+    context.console.deliver_text(script)
 }

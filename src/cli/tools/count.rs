@@ -43,12 +43,12 @@ pub(crate) fn run(context: &mut Context<'_>, args: &CountArgs) -> Result<(), Fai
         .read(context, &args.file, args.rules.is_for_approval())?;
     let counted = args.rules.count(&mut election)?;
     for remark in counted.budget_remarks(&election) {
-        context.console.note(plain(&remark))?;
+        context.console.note(plain(&remark));
     }
-    if context.wants_json() {
-        return context.console.json(&report::report(&election, &counted));
-    }
-    context.console.line(render(&election, &counted))
+    context.console.show(
+        &report::report(&election, &counted),
+        render(&election, &counted),
+    )
 }
 
 fn render(election: &Election, counted: &FileCount) -> String {

@@ -153,13 +153,13 @@ fn introduce(
         "api     {endpoint}\ndocs    {endpoint}/docs\nevents  {events}\nfolder  {} (removed at the end)\ntoken   {}",
         folder.dir().display(),
         token.trim()
-    ))?;
-    console.line(first_votes::offer(&link))?;
+    ));
+    console.line(first_votes::offer(&link));
     console.line(
         "\nThis process holds every seat of the committee, so its certificates prove nothing to others,\n\
          and its secret votes are not secret from you.\n\
          `aegis init --committee` creates a cluster in which each node has its own seat.",
-    )?;
+    );
     let genesis = folder.genesis();
     console.line(next::commands(&TrialCluster {
         program: &next::program(),
@@ -171,8 +171,9 @@ fn introduce(
             genesis: &genesis,
             proposal: "$P",
         }),
-    }))?;
-    console.line("\nCtrl-C stops it and removes everything.")
+    }));
+    console.line("\nCtrl-C stops it and removes everything.");
+    Ok(())
 }
 
 fn client(folder: &ClusterFolder, endpoint: &str) -> Result<Client, Failure> {

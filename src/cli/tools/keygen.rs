@@ -28,14 +28,11 @@ pub(crate) fn run(context: &mut Context<'_>, args: &KeygenArgs) -> Result<(), Fa
         key
     };
     let (kid, jwk) = (key.public().kid(), Jwk::from(key.public()));
-    if context.wants_json() {
-        return context
-            .console
-            .json(&json!({"file": args.file, "kid": kid, "jwk": jwk}));
-    }
+    let shown = json!({"file": args.file.to_string_lossy(), "kid": kid, "jwk": jwk});
     let jwk = serde_json::to_string(&jwk).map_err(Failure::context("cannot write the key"))?;
-    context.console.line(format_args!(
-        "file  {}\nkid   {kid}\njwk   {jwk}",
-        args.file.display()
-    ))
+    let text = format!("file  {}\nkid   {kid}\njwk   {jwk}", args.file.display());
+    match args.show {
+        true => context.console.deliver(&shown, text + "\n"),
+        false => context.console.show(&shown, text),
+    }
 }

@@ -40,7 +40,7 @@ impl TrialRegistrar {
                 .await
                 .map_err(Failure::context("the registrar cannot listen"))?,
         };
-        let public_url = format!("http://{}", listener.local_addr()?);
+        let public_url = format!("http://{}", listener.local_addr().map_err(Failure::failed)?);
         let genesis = client.genesis_bytes().await?;
         let queue = JoinQueue::open(&folder.dir().join("registrar"))?;
         queue.note_address(&public_url)?;

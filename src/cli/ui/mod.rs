@@ -33,12 +33,13 @@ use http::header::{
     CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, COOKIE, HOST, SET_COOKIE,
 };
 use http::{HeaderValue, Method, StatusCode};
-use serde_json::{Map, Value};
+use serde_json::{Map, Value, json};
 use tokio::net::TcpListener;
 
 use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::terminal::failure::Failure;
+use crate::terminal::options::SharedOption as _;
 use crate::terminal::stop::StopSignals;
 use ballot::BallotFields;
 use source::VerifiedNodes;
@@ -61,7 +62,7 @@ pub(crate) struct UiArgs {
     #[arg(long, value_name = "FILE", env = "AEGIS_KEY_FILE")]
     key: PathBuf,
     /// The cluster's genesis document, from someone you trust. Results are verified with it
-    #[arg(long, value_name = "FILE", env = "AEGIS_GENESIS")]
+    #[arg(genesis())]
     genesis: PathBuf,
     /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
     /// Repeat the option for each file
@@ -92,7 +93,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &UiArgs) -> Result<(), 
     let host = format!(
         "{}.localhost:{}",
         home::drawn(),
-        listener.local_addr()?.port()
+        listener.local_addr().map_err(Failure::failed)?.port()
     );
     let start = home::drawn();
     let server = UiServer {
@@ -105,15 +106,18 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &UiArgs) -> Result<(), 
         session: home::drawn(),
     };
     server.nodes.check_cluster().await?;
-    context.console.line(format_args!(
-        "open this link in your browser; it works once:\n\n  http://{}{START}{start}\n\nCtrl-C stops the server",
-        server.host
-    ))?;
+    let link = format!("http://{}{START}{start}", server.host);
+    let text = format!(
+        "open this link in your browser; it works once:\n\n  {link}\n\nCtrl-C stops the server\n"
+    );
+    context.console.deliver(&json!({"link": link}), text)?;
     let app = Router::new().fallback(answer).with_state(Arc::new(server));
     let mut stop = StopSignals::new()?;
     let served =
         axum::serve(listener, app).with_graceful_shutdown(async move { stop.asked().await });
-    Ok(served.await?)
+    served
+        .await
+        .map_err(Failure::context("cannot serve the pages"))
 }
 
 /// The answer to a request that is not from the browser that opened the link.

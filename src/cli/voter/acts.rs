@@ -191,7 +191,8 @@ async fn delegations(
             &until,
         ]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }
 
 /// A delegation applies to proposals that open while it is in force, so revoking it does not change open votes.
@@ -281,18 +282,18 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(),
         .await?;
     check_space(context, &client, &act, key.principal()).await?;
     let answer = client.act(act, key.signer().as_ref()).await?;
-    if context.wants_json() {
-        return context.show_json(&answer.raw);
-    }
-    context.console.line(match answer.value {
-        ActReceipt::Done => message,
-        ActReceipt::MeetingPlanned(planned) => planned.meeting_id.to_string(),
-        ActReceipt::ErasureOrdered(ordered) => erasures::describe_ordered(&ordered),
-        ActReceipt::Stepped(stepped) => {
-            let status = plain(&stepped.status.to_string());
-            format!("{} {status}", stepped.proposal_id)
-        }
-    })
+    context.console.show_answer(
+        &answer.raw,
+        match answer.value {
+            ActReceipt::Done => message,
+            ActReceipt::MeetingPlanned(planned) => planned.meeting_id.to_string(),
+            ActReceipt::ErasureOrdered(ordered) => erasures::describe_ordered(&ordered),
+            ActReceipt::Stepped(stepped) => {
+                let status = plain(&stepped.status.to_string());
+                format!("{} {status}", stepped.proposal_id)
+            }
+        },
+    )
 }
 
 #[cfg(test)]

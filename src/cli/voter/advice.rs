@@ -18,6 +18,7 @@ use crate::connection::chat::ChatModel;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
+use crate::terminal::options::SharedOption as _;
 use summary::ReasonSummary;
 
 #[derive(Debug, Args)]
@@ -39,9 +40,8 @@ pub(crate) struct AdviceArgs {
     /// A file with the bearer token of the model's endpoint (0600)
     #[arg(long, value_name = "FILE", requires = "url")]
     api_key_file: Option<PathBuf>,
-    /// How long to wait for an answer of the model, in seconds
-    #[arg(long, value_name = "SECONDS", default_value_t = 120,
-          value_parser = clap::value_parser!(u64).range(1..=600))]
+    /// How long to wait for an answer of the model, in seconds or like 2m
+    #[arg(long, seconds(1..=600), default_value_t = 120)]
     patience: u64,
 }
 
@@ -58,25 +58,22 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AdviceArgs) -> Result<
     let (client, model) = (context.client()?, args.model()?);
     let agent = home::agent_if_any(&client, args.agent.as_ref()).await?;
     let advice = client.advice(&args.proposal, agent.as_ref()).await?;
-    if !context.wants_json() {
-        context.console.line(render(&advice))?;
-    }
+    context.console.line(render(&advice));
     let summary = match &model {
         Some(model) => Some(ReasonSummary::make(&client, model, *advice.proposal_id).await),
         None => None,
     };
-    match (&summary, context.wants_json()) {
-        (Some(Ok(summary)), false) => context
-            .console
-            .line(in_columns(&summary.lines()).trim_end())?,
-        (Some(Ok(summary)), true) => {
+    match &summary {
+        Some(Ok(summary)) => {
+            context
+                .console
+                .line(in_columns(&summary.lines()).trim_end());
             let mut fields: BTreeMap<String, Box<RawValue>> = advice.raw.read()?;
             let summary = to_raw_value(summary).map_err(Failure::context("the summary"))?;
             fields.insert("summary".to_owned(), summary);
             context.console.json(&fields)?;
         }
-        (_, true) => context.show_json(&advice.raw)?,
-        (_, false) => {}
+        _ => context.console.json_answer(&advice.raw)?,
     }
     summary.transpose().map(drop)
 }

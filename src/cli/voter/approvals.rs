@@ -83,9 +83,6 @@ struct AnswerArgs {
     /// The reason for the answer
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
-    /// Do not ask for confirmation; required if there is no terminal
-    #[arg(long)]
-    yes: bool,
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Result<(), Failure> {
@@ -96,7 +93,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
         Some(ApprovalsCommand::Show { approval }) => {
             let (approval, document) = read_checked(&client, approval).await?;
             if context.wants_json() {
-                return context.show_json(&approval.raw);
+                return context.console.json_answer(&approval.raw);
             }
             let described = DescribedDocument::of_text(
                 &client,
@@ -119,8 +116,9 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ApprovalsArgs) -> Resu
                     local(approval.until.timestamp())
                 ),
             });
-            context.console.line(text)?;
-            context.console.note(NODES_WORD)
+            context.console.line(text);
+            context.console.note(NODES_WORD);
+            Ok(())
         }
         Some(ApprovalsCommand::Approve(args)) => answer(context, &client, args, Choice::For).await,
         Some(ApprovalsCommand::Refuse(args)) => {
@@ -187,7 +185,8 @@ async fn list_all(
         let row = (&approval.approval_id, &approval.requester, &approval.title);
         table.row(&[row.0, &result, &approved, row.1, row.2]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }
 
 async fn list(
@@ -212,12 +211,13 @@ async fn list(
         "TITLE (BY THE REQUESTER)",
     ]);
     if pending.is_empty() {
-        return match &agent {
+        match &agent {
             Some(agent) => context
                 .console
                 .note(format_args!("no approval waits for an answer from {agent}")),
             None => context.console.note("no approvals are pending"),
-        };
+        }
+        return Ok(());
     }
     for (_, approval) in &pending {
         let approved = format!("{} of {}", approval.approved_by.len(), approval.need);
@@ -225,7 +225,8 @@ async fn list(
         let row = (&approval.approval_id, &approval.requester, &approval.title);
         table.row(&[row.0, &approved, row.1, &left, row.2]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }
 
 /// Returns the message and the exit code for a requester whose approval was not given.
@@ -260,7 +261,7 @@ async fn answer(
     };
     let described = DescribedDocument::of_ballot(client, &ballot).await?;
     let text = with_advice(client, &approval, &described).await;
-    context.console.note(text.trim_end())?;
+    context.console.note(text.trim_end());
     if approval.status == ApprovalStatus::Refused {
         let ending = read_ending(client, &approval).await?.describe(&approval);
         let message = format!("{ending}; nothing was signed");
@@ -274,7 +275,7 @@ async fn answer(
         let failure = Failure::say(Exit::Failed, message);
         return Err(failure.advise(format_args!("{requester} can ask again")));
     }
-    if is_approval && !args.yes && !context.console.confirm(&question(&approval))? {
+    if is_approval && !context.console.confirm(&question(&approval))? {
         let failure = Failure::say(Exit::Failed, "not confirmed; nothing was signed");
         return Err(failure.advise("confirm on a terminal, or with --yes"));
     }
@@ -286,13 +287,11 @@ async fn answer(
         ..VoterInput::plain(choice)
     };
     let receipt = signer.cast(client, &ballot.form, &input).await?;
-    if context.wants_json() {
-        return context.show_json(&receipt.raw);
-    }
     let verb = if is_approval { "approves" } else { "refuses" };
-    context
-        .console
-        .line(format_args!("{who} {verb} {}", plain(&args.approval)))
+    context.console.show_answer(
+        &receipt.raw,
+        format_args!("{who} {verb} {}", plain(&args.approval)),
+    )
 }
 
 /// The question whether to approve. It says whether this is the last approval that the action needs.

@@ -82,27 +82,25 @@ async fn check(context: &mut Context<'_>, args: &CheckArgs) -> Result<(), Failur
     let encrypted = encrypter.encrypt_from(&agent, &said, &args.seed)?;
     let code = encrypted.code();
     let (title, answer) = (plain(&ballot.title), answer::written(&said));
-    if context.wants_json() {
-        let proposal = proposal.to_string();
-        let checked =
-            json!({"proposal_id": proposal, "voter": agent, "answer": answer, "code": code});
-        context.console.json(&checked)?;
-    } else {
-        context.console.line(format_args!(
+    let proposal = proposal.to_string();
+    let checked = json!({"proposal_id": proposal, "voter": agent, "answer": answer, "code": code});
+    context.console.show(
+        &checked,
+        format_args!(
             "proposal  {proposal}  {title}\nvoter     {agent}\nanswer    {}\ncode      {code}",
             answer::shown(&said, &labels)
-        ))?;
-    }
+        ),
+    )?;
     let round = ballot.form.round;
     context.console.note(format_args!(
         "This code is for round {round}, which is the node's word."
-    ))?;
+    ));
     let repeated = match round {
         1 => "",
         _ => ", or the vote was repeated since",
     };
     match &args.code {
-        Some(shown) if !has_code(&encrypted, shown) => Err(Failure::say(
+        Some(shown) if !has_code(&encrypted, shown) => return Err(Failure::say(
             Exit::Negative,
             format_args!(
                 "the other device showed the code {}; unless you have mistyped the seed or the code{repeated}, it has \
@@ -121,6 +119,7 @@ async fn check(context: &mut Context<'_>, args: &CheckArgs) -> Result<(), Failur
             "If this is your answer and the code that you wrote down, the other device was honest.",
         ),
     }
+    Ok(())
 }
 
 #[cfg(test)]

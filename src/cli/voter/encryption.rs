@@ -9,6 +9,7 @@ use clap::Args;
 
 use crate::terminal::console::Console;
 use crate::terminal::failure::Failure;
+use crate::terminal::options::SharedOption as _;
 use crate::terminal::shell::quoted;
 
 const UNVERIFIED_COMMITTEE: &str = "the key was checked only against the committee that the node names; to rule out that \
@@ -19,7 +20,7 @@ const UNVERIFIED_COMMITTEE: &str = "the key was checked only against the committ
 pub(crate) struct CommitteeArgs {
     /// In a secret vote: the cluster's genesis document, from someone you trust. Without it, a dishonest node could name
     /// a key with which it can read your choice
-    #[arg(long, value_name = "FILE", env = "AEGIS_GENESIS")]
+    #[arg(genesis())]
     genesis: Option<PathBuf>,
     /// Only if administrators have replaced the committee: the file with which they did it, from someone you trust.
     /// Repeat the option for each file
@@ -51,9 +52,9 @@ impl CommitteeArgs {
         ballot: &'b CheckedBallotForm,
     ) -> Result<Option<Encrypter<'b>>, Failure> {
         if ballot.key_epoch().is_some() {
-            console.note(format_args!("the vote is {SECRET_VOTE}"))?;
+            console.note(format_args!("the vote is {SECRET_VOTE}"));
             if self.genesis.is_none() {
-                console.note(UNVERIFIED_COMMITTEE)?;
+                console.note(UNVERIFIED_COMMITTEE);
             }
         }
         let source = || CommitteeSource::read(self.genesis.as_deref(), &self.accept_founding);

@@ -59,14 +59,14 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ResultsArgs) -> Result
     for (position, proposal) in args.proposals.iter().enumerate() {
         let answer = client.results(proposal).await?;
         if context.wants_json() {
-            context.show_json(&answer.raw)?;
+            context.console.json_answer(&answer.raw)?;
             continue;
         }
         if position > 0 {
-            context.console.line("")?;
+            context.console.line("");
         }
         let counted = ResultSheetData::fetch(&client, answer.value).await?;
-        context.console.line(counted.render(Timestamp::now()))?;
+        context.console.line(counted.render(Timestamp::now()));
     }
     Ok(())
 }

@@ -96,11 +96,11 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SearchArgs) -> Result<
             .console
             .json(&BTreeMap::from([("agents", agents), ("hits", hits)]));
     }
-    context.console.line(render(&agents, &hits))?;
+    context.console.line(render(&agents, &hits));
     if !is_complete {
         context.console.note(format_args!(
             "Only the newest {limit} results are shown; see --limit."
-        ))?;
+        ));
     }
     Ok(())
 }

@@ -50,7 +50,7 @@ pub(crate) async fn run(
 ) -> Result<(), Failure> {
     let (answer, document) = client.checked_proposal(proposal).await?;
     if context.wants_json() {
-        return context.show_json(&answer.raw);
+        return context.console.json_answer(&answer.raw);
     }
     let text = answer.value;
     let electors = Electors::fetch(client, &text).await?;
@@ -68,8 +68,9 @@ pub(crate) async fn run(
         reader.as_ref(),
         Timestamp::now(),
     );
-    context.console.line(shown.trim_end())?;
-    context.console.note(NODES_WORD)
+    context.console.line(shown.trim_end());
+    context.console.note(NODES_WORD);
+    Ok(())
 }
 
 impl<'a> ReadingAgent<'a> {

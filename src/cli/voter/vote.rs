@@ -49,9 +49,6 @@ pub(crate) struct VoteArgs {
     /// Vote only if the proposal's text has this SHA-256, which `aegis propose` prints
     #[arg(long, value_name = "SHA256")]
     digest: Option<Digest>,
-    /// Do not ask before a vote for a command, a signature or a change of the cluster. A script is never asked
-    #[arg(long)]
-    yes: bool,
     /// Vote only if your choice can be encrypted. Without it, a dishonest node could show a secret vote as an open one
     #[arg(long)]
     secret: bool,
@@ -81,16 +78,16 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     let title = plain(&ballot.title);
     context
         .console
-        .note(format_args!("{}  {title}", args.proposal))?;
+        .note(format_args!("{}  {title}", args.proposal));
     let described = DescribedDocument::of_ballot(&client, &ballot).await?;
     let effect = described.effect.text();
     if !effect.is_empty() {
-        context.console.note(effect.trim_end())?;
+        context.console.note(effect.trim_end());
     }
     described
         .doubts
         .iter()
-        .try_for_each(|doubt| context.console.warn(plain(doubt)))?;
+        .for_each(|doubt| context.console.warn(plain(doubt)));
     let labels = OptionLabels::of_document(&ballot.document.body);
     let said = answer::read(&args.said, &ballot.terms.method, &labels);
     let said = said.map_err(|error| Failure::say(Exit::Usage, error))?;
@@ -110,10 +107,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     {
         return Err(Failure::say(Exit::Failed, "nothing was signed"));
     }
-    let asks = described.effect.needs_consent()
-        && !said.holds_back()
-        && !args.yes
-        && args.digest.is_none();
+    let asks = described.effect.needs_consent() && !said.holds_back() && args.digest.is_none();
     if asks && !context.console.confirm_if_typed("Vote for this?")? {
         return Err(Failure::say(
             Exit::Failed,
@@ -142,19 +136,23 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
         BallotAnswer::Encrypted(ballot) => Some(format!("code {}", ballot.code())),
         _ => None,
     };
-    if context.wants_json() {
-        code.map_or(Ok(()), |code| context.console.note(code))?;
-        return context.show_json(&receipt.raw);
+    context.console.show_answer(
+        &receipt.raw,
+        format_args!(
+            "{} {}: {} votes {} on {}",
+            receipt.vote_id,
+            plain(&receipt.status.to_string()),
+            args.agent,
+            answer::shown(&signed, &labels),
+            args.proposal,
+        ),
+    )?;
+    match code {
+        Some(code) if context.wants_json() => context.console.note(code),
+        Some(code) => context.console.line(code),
+        None => {}
     }
-    context.console.line(format_args!(
-        "{} {}: {} votes {} on {}",
-        receipt.vote_id,
-        plain(&receipt.status.to_string()),
-        args.agent,
-        answer::shown(&signed, &labels),
-        args.proposal,
-    ))?;
-    code.map_or(Ok(()), |code| context.console.line(code))
+    Ok(())
 }
 
 /// Encrypts an answer. With `--challenge`, the voter can have any number of ballots revealed before casting one. This
@@ -173,7 +171,7 @@ fn encrypt(
         let code = ballot.code();
         console.note(format_args!(
             "Write down the code of your encrypted ballot: {code}"
-        ))?;
+        ));
         match console.choose("Cast it, or check it?", &["cast", "check"])? {
             Some("cast") => return Ok(ballot),
             Some(_) => console.note(format_args!(
@@ -185,7 +183,7 @@ fn encrypt(
                 quoted(args.agent.as_str()),
                 seed.reveal(),
                 args.committee.as_words(),
-            ))?,
+            )),
             None => return Err(Failure::say(Exit::Failed, "nothing was signed")),
         }
     }

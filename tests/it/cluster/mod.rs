@@ -10,6 +10,7 @@ mod logs;
 mod metrics;
 mod operations;
 mod partitions;
+mod pipes;
 mod reading;
 mod refused;
 mod repeated;

@@ -12,6 +12,7 @@ mod exports;
 mod guide;
 mod life;
 mod observed;
+mod outputs;
 mod own_keys;
 mod proxy;
 mod recovery;

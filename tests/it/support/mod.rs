@@ -11,4 +11,5 @@ pub mod histories;
 pub mod load;
 pub mod probes;
 pub mod running;
+pub mod script;
 pub mod server;

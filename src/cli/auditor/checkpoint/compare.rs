@@ -36,7 +36,7 @@ pub(super) struct CompareHistoriesArgs {
           conflicts_with_all = ["verify", "witness"])]
     pub(super) compare: Option<Vec<String>>,
     /// With --compare: a history is fresh if the committee has confirmed it within this time
-    #[arg(long, value_name = "TIME", default_value = "10m", value_parser = parse_seconds, requires = "compare")]
+    #[arg(long, value_name = "DURATION", default_value = "10m", value_parser = parse_seconds, requires = "compare")]
     max_age: u64,
     /// With --compare: the file for the proof of a fork; by default `fork-<id>.json`
     #[arg(long, value_name = "FILE", requires = "compare")]
@@ -327,22 +327,19 @@ pub(super) async fn run(
     let fork = compare_all(&mut servers).await;
     let worst = servers.iter().map(|server| server.verdict).max();
     let worst = worst.ok_or_else(|| Failure::say(Exit::Usage, "--compare names no server"))?;
-    // The proof is saved first, since a closed pipe ends the command.
     let saved = fork
         .as_ref()
         .map(|fork| save(fork, args.fork_out.as_deref()));
-    if context.wants_json() {
-        context.console.json(&json!({
-            "result": worst,
-            "servers": servers.iter().map(to_json).collect::<Vec<_>>(),
-            "fork": fork.as_ref().map(|fork| ForkJson::of(fork, known)),
-            "fork_file": saved.as_ref().and_then(|saved| saved.as_ref().ok()),
-        }))?;
-    } else {
-        context.console.line(table(&servers))?;
-    }
+    let result = json!({
+        "result": worst,
+        "servers": servers.iter().map(to_json).collect::<Vec<_>>(),
+        "fork": fork.as_ref().map(|fork| ForkJson::of(fork, known)),
+        "fork_file": saved.as_ref().and_then(|saved| Some(saved.as_ref().ok()?.to_string_lossy())),
+    });
+    context.console.show(&result, table(&servers))?;
     let Some(failure) = worst.failure() else {
-        return context.console.note("all servers show one fresh history");
+        context.console.note("all servers show one fresh history");
+        return Ok(());
     };
     Err(match fork.zip(saved) {
         Some((fork, Ok(path))) => failure.advise(format_args!(

@@ -105,7 +105,7 @@ impl<'e> Exporter<'e> {
             if self.folder.has(&proof_name(listed, BUNDLE)) {
                 self.bundled.insert((*listed.proposal_id, listed.round));
             }
-            progress.at(done)?;
+            progress.at(done);
         }
         let mut next = Some(None);
         while let Some(cursor) = next {

@@ -15,6 +15,7 @@ use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 use download::Exporter;
 use folder::ExportFolder;
 use proofs::ExportTrust;
@@ -27,7 +28,7 @@ pub(crate) struct ExportArgs {
     #[arg(long, value_name = "FOLDER")]
     pub(crate) dir: PathBuf,
     /// The genesis document, from someone you trust; by default that of the node
-    #[arg(long, value_name = "FILE")]
+    #[arg(genesis())]
     genesis: Option<PathBuf>,
     /// Only if administrators have appointed a committee: the file with which they did it; can be repeated
     #[arg(long, value_name = "FILE")]
@@ -58,41 +59,40 @@ pub(crate) async fn run(
         let unproven = counts.unproven;
         context.console.warn(format_args!(
             "decisions without a certificate: {unproven}. For them, the export has only the node's word"
-        ))?;
+        ));
     }
     if counts.forbidden > 0 {
         let forbidden = counts.forbidden;
         context.console.warn(format_args!(
             "files that you may not read, such as comments: {forbidden}. With a member's token, the export has them too"
-        ))?;
+        ));
     }
     if counts.without_ballots > 0 {
         let count = counts.without_ballots;
         context.console.warn(format_args!(
             "decisions whose ballots the cluster has deleted: {count}. Only an earlier export has them, so keep that"
-        ))?;
+        ));
     }
     if counts.erased_since > 0 {
         let erased = counts.erased_since;
         context.console.warn(format_args!(
             "proposals that were erased after an earlier export: {erased}. The folder still has their texts; a new one would not"
-        ))?;
+        ));
     }
-    if context.wants_json() {
-        return context
-            .console
-            .json(&json!({"dir": args.dir, "digest": digest, "counts": counts}));
-    }
-    context.console.line(format_args!(
-        "Exported the space {} to {}.\n\
-         members    {}\nproposals  {}\ndecisions  {} (new proofs: {})\ndigest     {digest}",
-        args.name,
-        args.dir.display(),
-        counts.members,
-        counts.proposals,
-        counts.decisions,
-        counts.new_proofs,
-    ))
+    let result = json!({"dir": args.dir.to_string_lossy(), "digest": digest, "counts": counts});
+    context.console.show(
+        &result,
+        format_args!(
+            "Exported the space {} to {}.\n\
+             members    {}\nproposals  {}\ndecisions  {} (new proofs: {})\ndigest     {digest}",
+            args.name,
+            args.dir.display(),
+            counts.members,
+            counts.proposals,
+            counts.decisions,
+            counts.new_proofs,
+        ),
+    )
 }
 
 pub(crate) async fn trust(client: &Client, args: &ExportArgs) -> Result<ExportTrust, Failure> {

@@ -1,9 +1,8 @@
 //! Verifies a certificate or a decision file.
 
-use aegis_client::trusted::read;
 use aegis_explain::{DecisionTexts, Explanation, certificate_proves};
 use aegis_ledger::{Genesis, Statement};
-use aegis_verify::{CertificateFile, Decision, first_committee, next_committee};
+use aegis_verify::{CertificateFile, Decision, FormError, first_committee, next_committee};
 use serde::Serialize;
 use serde_json::value::RawValue;
 
@@ -47,10 +46,10 @@ impl<'f> CertificateJson<'f> {
 pub(super) fn verify(
     mut printed: PrintedChecks<'_>,
     files: VerifiedFiles<'_>,
+    file: Result<CertificateFile, FormError>,
     genesis: &Genesis,
     roots: &TrustRoots,
 ) -> Result<(), Failure> {
-    let file = CertificateFile::parse(&read(files.verified)?);
     if let Ok(file) = &file {
         files.check(&mut printed, |_| file.check_cluster(genesis))?;
     }

@@ -16,28 +16,15 @@ struct MadeCheck {
     holds: bool,
 }
 
-/// How checks are reported.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Audience {
-    /// Each check is printed as one line, as soon as it is done.
-    People,
-    /// All checks are printed as one JSON document at the end.
-    Programs,
-    /// Checks are not printed. Only a failure is returned.
-    Nobody,
-}
-
-/// Prints checks to the console.
+/// Prints each check as a line when it is done, or all of them as one JSON document at the end.
 pub(super) struct PrintedChecks<'c> {
     console: &'c mut Console,
-    audience: Audience,
+    is_silent: bool,
     /// The name of another file while that is verified. Its checks are reported only if they do not hold.
     pub(super) within: Option<String>,
     made: Vec<MadeCheck>,
     /// Facts that could not be checked.
     lacking: Vec<String>,
-    /// The reason why a check could not be printed.
-    unwritten: Option<Failure>,
 }
 
 /// The result of a verification as JSON.
@@ -54,6 +41,31 @@ struct VerificationJson<'v, T> {
 
 impl CheckReporter for PrintedChecks<'_> {
     fn add(&mut self, check: Check) -> Result<(), ReceiverStopped> {
+        self.print(check);
+        Ok(())
+    }
+}
+
+impl<'c> PrintedChecks<'c> {
+    pub(super) const fn new(console: &'c mut Console) -> Self {
+        Self {
+            console,
+            is_silent: false,
+            within: None,
+            made: Vec::new(),
+            lacking: Vec::new(),
+        }
+    }
+
+    /// Prints nothing. A failed check is still returned as an error.
+    pub(super) fn silent(console: &'c mut Console) -> Self {
+        Self {
+            is_silent: true,
+            ..Self::new(console)
+        }
+    }
+
+    pub(super) fn print(&mut self, check: Check) {
         let check = match &self.within {
             Some(file) => check.within(file),
             None => Some(check),
@@ -62,46 +74,15 @@ impl CheckReporter for PrintedChecks<'_> {
             Some(Check::Holds(check)) => (Some(true), plain(&check)),
             Some(Check::Fails(check)) => (Some(false), plain(&check)),
             Some(Check::Unproven(fact)) => (None, plain(&fact)),
-            None => return Ok(()),
+            None => return,
         };
-        if self.audience == Audience::People {
+        if !self.is_silent {
             let mark = mark.map_or("-   ", |holds| self.console.mark(holds));
-            if let Err(failure) = self.console.line(format_args!("{mark} {check}")) {
-                self.unwritten = Some(failure);
-                return Err(ReceiverStopped);
-            }
+            self.console.line(format_args!("{mark} {check}"));
         }
         match mark {
             Some(holds) => self.made.push(MadeCheck { check, holds }),
             None => self.lacking.push(check),
-        }
-        Ok(())
-    }
-}
-
-impl<'c> PrintedChecks<'c> {
-    pub(super) const fn new(console: &'c mut Console, json: bool) -> Self {
-        let audience = if json {
-            Audience::Programs
-        } else {
-            Audience::People
-        };
-        Self::for_audience(audience, console)
-    }
-
-    /// Prints nothing. A failed check is still returned as an error.
-    pub(super) const fn silent(console: &'c mut Console) -> Self {
-        Self::for_audience(Audience::Nobody, console)
-    }
-
-    const fn for_audience(audience: Audience, console: &'c mut Console) -> Self {
-        Self {
-            console,
-            audience,
-            within: None,
-            made: Vec::new(),
-            lacking: Vec::new(),
-            unwritten: None,
         }
     }
 
@@ -110,14 +91,9 @@ impl<'c> PrintedChecks<'c> {
         !self.lacking.is_empty()
     }
 
-    /// Returns the reason why a check could not be printed.
-    pub(super) fn unwritten(&mut self) -> Option<Failure> {
-        self.unwritten.take()
-    }
-
     /// Ends a verification after a failed check. Programs get the failure next to the checks.
     pub(super) fn fail(&mut self, failure: Failure) -> Failure {
-        if self.audience != Audience::Programs {
+        if self.is_silent {
             return failure;
         }
         let verdict = VerificationJson::<()> {
@@ -139,9 +115,7 @@ impl<'c> PrintedChecks<'c> {
         found: impl Serialize,
         text: impl fmt::Display,
     ) -> Result<(), Failure> {
-        if self.audience == Audience::People {
-            return self.console.line(format_args!("\n{text}"));
-        }
+        self.console.line(format_args!("\n{text}"));
         self.console.json(&VerificationJson {
             valid: true,
             fault: None,
@@ -162,7 +136,6 @@ impl VerifiedFiles<'_> {
         let done = step(&mut Checks::new(printed));
         done.map_err(|error| match error {
             VerifyError::Invalid { .. } => printed.fail(self.failure(error)),
-            VerifyError::Stopped => printed.unwritten().unwrap_or_else(|| self.failure(error)),
             error => self.failure(error),
         })
     }

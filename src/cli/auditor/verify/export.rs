@@ -12,7 +12,7 @@ use aegis_answers::results::Decision;
 use aegis_client::trusted;
 use aegis_crypto::Digest;
 use aegis_ledger::{Genesis, Name, Statement};
-use aegis_verify::{Check, CheckReporter as _, Epochs};
+use aegis_verify::{Check, Epochs};
 use serde::Serialize;
 
 use super::check_checkpoint;
@@ -78,7 +78,7 @@ fn check(
     holds(
         printed,
         format_args!("manifest: {} files have their digests", manifest.0.len()),
-    )?;
+    );
     let head = folder.head()?;
     if head.cluster_id != genesis.cluster_id() {
         let what = format!(
@@ -105,7 +105,7 @@ fn check(
     holds(
         printed,
         format_args!("bundles: {recounted} give their certified results, and belong to the space"),
-    )?;
+    );
 
     let mut unproven = 0;
     for listed in folder.lines::<Decision>(DECISIONS)? {
@@ -121,14 +121,14 @@ fn check(
     holds(
         printed,
         "list of decisions: it agrees with the certificates",
-    )?;
+    );
     if let Some(epochs) = epochs.filter(|_| folder.has(CHECKPOINT)) {
         let checkpoint = check_checkpoint(&epochs, &folder.read(CHECKPOINT)?)?;
         let (size, signers) = (checkpoint.size, checkpoint.signed_by());
         holds(
             printed,
             format_args!("checkpoint: {size} entries, signed by {signers}"),
-        )?;
+        );
     }
     for (count, what) in [
         (
@@ -145,14 +145,14 @@ fn check(
         ),
     ] {
         if count > 0 {
-            report(printed, Check::Unproven(format!("{what}: {count}")))?;
+            printed.print(Check::Unproven(format!("{what}: {count}")));
         }
     }
     for fact in [
         "completeness: nothing proves that no decision is missing",
         "other files: the members, the states of proposals, appeals, reports and comments are the node's word",
     ] {
-        report(printed, Check::Unproven(fact.to_owned()))?;
+        printed.print(Check::Unproven(fact.to_owned()));
     }
     Ok(VerifiedExport {
         space: head.space,
@@ -215,11 +215,6 @@ fn check_proofs(
     Ok(proven)
 }
 
-fn holds(printed: &mut PrintedChecks<'_>, fact: impl Display) -> Result<(), Failure> {
-    report(printed, Check::Holds(fact.to_string()))
-}
-
-fn report(printed: &mut PrintedChecks<'_>, check: Check) -> Result<(), Failure> {
-    let added = printed.add(check);
-    added.map_err(|_| printed.unwritten().unwrap_or_else(Failure::output_closed))
+fn holds(printed: &mut PrintedChecks<'_>, fact: impl Display) {
+    printed.print(Check::Holds(fact.to_string()));
 }

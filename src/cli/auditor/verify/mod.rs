@@ -14,6 +14,7 @@ mod recount;
 pub(crate) mod tests;
 mod text;
 
+use std::fs;
 use std::path::{Path, PathBuf};
 
 use aegis_client::trusted;
@@ -21,24 +22,28 @@ use aegis_crypto::{Certificate, Digest};
 use aegis_ledger::{Founding, Genesis, Name, SpaceId};
 use aegis_verify::{
     Anchor, CertificateFile, CheckpointFault, CommitteeChain, DecisionFile, DemandedRule,
-    EpochError, Epochs, Pin, SignedCheckpoint, verify_checkpoint,
+    EpochError, Epochs, FormError, Pin, SignedCheckpoint, verify_checkpoint,
 };
-use clap::Args;
+use clap::parser::ValueSource;
+use clap::{ArgMatches, Args};
+use tempfile::NamedTempFile;
 
 use crate::connection::context::Context;
 use crate::connection::verification::{VerifiedFiles, unknown_committee, unknown_epoch};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 use checks::PrintedChecks;
 pub(crate) use fork::ForkJson;
 
+const OTHER_PROOFS: [&str; 3] = ["fork", "export", "minutes"];
+
 #[derive(Debug, Args)]
 pub(crate) struct VerifyArgs {
-    /// The certificate or decision file that `aegis proposals certificate` has written
+    /// A certificate, a decision file or a bundle from `aegis proposals`; needs --genesis
     #[arg(
         required_unless_present_any = ["bundle", "fork", "export", "minutes"],
-        conflicts_with = "bundle",
-        requires = "genesis"
+        conflicts_with = "bundle"
     )]
     file: Option<PathBuf>,
     /// The bundle that `aegis proposals bundle` has written. Its ballots are verified and counted again
@@ -61,42 +66,22 @@ pub(crate) struct VerifyArgs {
     minutes: Option<PathBuf>,
     #[command(flatten)]
     roots: TrustRoots,
-    /// With --bundle, instead of --genesis: the cluster's id, from someone you trust
-    #[arg(
-        long,
-        value_name = "HEX",
-        requires = "bundle",
-        conflicts_with = "genesis"
-    )]
+    /// For a bundle, instead of --genesis: the cluster's id, from someone you trust
+    #[arg(long, value_name = "HEX", conflicts_with_all = OTHER_PROOFS)]
     cluster_id: Option<Digest>,
-    /// With --bundle: also demand a quantum-safe proof under these keys
+    /// For a bundle: also demand a quantum-safe proof under these keys
     ///
     /// `aegis committee keys --post-quantum` prints them. The proof has the bundle's name, with the extension .tlog-proof
-    #[arg(
-        long,
-        value_name = "FILE",
-        requires = "bundle",
-        conflicts_with = "file"
-    )]
+    #[arg(long, value_name = "FILE", conflicts_with_all = OTHER_PROOFS)]
     anchor: Option<PathBuf>,
-    /// With --bundle: the bundle of a body that has voted; can be repeated
-    #[arg(
-        long,
-        value_name = "FILE",
-        requires = "bundle",
-        conflicts_with = "file"
-    )]
+    /// For a bundle: the bundle of a body that has voted; can be repeated
+    #[arg(long, value_name = "FILE", conflicts_with_all = OTHER_PROOFS)]
     with: Vec<PathBuf>,
     /// Like --accept-founding, for the clusters of bodies
     #[arg(long, value_name = "FILE", requires = "with", hide_short_help = true)]
     with_founding: Vec<PathBuf>,
-    /// With --bundle: fail unless the bundle proves an approval that was given under this rule
-    #[arg(
-        long,
-        value_name = "NAME",
-        requires = "bundle",
-        conflicts_with = "file"
-    )]
+    /// For a bundle: fail unless the bundle proves an approval that was given under this rule
+    #[arg(long, value_name = "NAME", conflicts_with_all = OTHER_PROOFS)]
     rule: Option<Name>,
     /// With --rule: the version that the rule must have; by default any
     #[arg(long, value_name = "N", requires = "rule")]
@@ -107,6 +92,26 @@ pub(crate) struct VerifyArgs {
 }
 
 impl VerifyArgs {
+    /// Ignores the variable of `--genesis` if the command line names the trusted cluster in another way.
+    pub(crate) fn prefer_typed_anchor(&mut self, matches: &ArgMatches) {
+        if self.has_other_anchor()
+            && matches.value_source("genesis") == Some(ValueSource::EnvVariable)
+        {
+            self.roots.genesis = None;
+        }
+    }
+
+    const fn has_other_anchor(&self) -> bool {
+        self.cluster_id.is_some() || self.anchor.is_some()
+    }
+
+    fn files<'f>(&'f self, verified: &'f Path) -> VerifiedFiles<'f> {
+        VerifiedFiles {
+            verified,
+            genesis: self.roots.genesis.as_deref(),
+        }
+    }
+
     /// The rule that `--rule` demands. Without a trusted cluster, anybody could have made a rule of that name.
     fn demanded_rule(&self, pin: Pin<'_>) -> Result<Option<DemandedRule>, Failure> {
         if self.rule.is_some() && pin.cluster().is_none() {
@@ -128,7 +133,7 @@ impl VerifyArgs {
 pub(crate) struct TrustRoots {
     /// The genesis document, from someone you trust: it names the first committee, and its
     /// SHA-256 is the cluster's id
-    #[arg(long, value_name = "FILE")]
+    #[arg(genesis())]
     genesis: Option<PathBuf>,
     /// The certificates of the decisions that changed the committee, if any
     #[arg(long, value_name = "FILE", num_args = 1.., requires = "genesis")]
@@ -182,54 +187,98 @@ impl TrustRoots {
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &VerifyArgs) -> Result<(), Failure> {
-    let json = context.wants_json();
-    if args.bundle.is_some() && !args.roots.committee_certificates.is_empty() {
+    if args.cluster_id.is_some() && args.roots.genesis.is_some() {
         return Err(Failure::say(
             Exit::Usage,
-            "a bundle contains the certificates of its committees; leave out --committee-certificates",
+            "--cluster-id cannot be used with --genesis",
         ));
     }
     let pinned = args.roots.genesis()?;
-    let files = |verified| VerifiedFiles {
-        verified,
-        genesis: args.roots.genesis.as_deref(),
-    };
-    let printed = PrintedChecks::new(&mut context.console, json);
+    let printed = PrintedChecks::new(&mut context.console);
     if let (Some(proof), Some(genesis)) = (&args.fork, &pinned) {
-        return fork::verify(printed, files(proof), genesis, &args.roots);
+        return fork::verify(printed, args.files(proof), genesis, &args.roots);
     }
     if let (Some(dir), Some(genesis)) = (&args.export, &pinned) {
         return export::verify(printed, dir, genesis.clone(), &args.roots.accept_founding);
     }
     if let (Some(file), Some(genesis)) = (&args.minutes, &pinned) {
-        return minutes::verify(printed, files(file), genesis, &args.roots.accept_founding);
+        return minutes::verify(
+            printed,
+            args.files(file),
+            genesis,
+            &args.roots.accept_founding,
+        );
     }
-    match (&args.file, &args.bundle, pinned) {
-        (_, Some(bundle), pinned) => {
-            let anchor = args.anchor.as_deref().map(read_anchor).transpose()?;
-            let anchored = anchor.as_ref().map(|anchor| anchor.list().cluster());
-            let pin = match (&pinned, args.cluster_id.or(anchored)) {
-                (Some(genesis), _) => Pin::Genesis(genesis),
-                (None, Some(cluster)) => Pin::Id(cluster),
-                (None, None) => Pin::None,
-            };
-            let (foundings, rule) = (&args.roots.accept_founding, args.demanded_rule(pin)?);
-            let demands = recount::Demands {
-                rule,
-                anchor,
-                bodies: &args.with,
-                body_foundings: &args.with_founding,
-            };
-            recount::verify(printed, files(bundle), pin, foundings, &demands)
-        }
-        (Some(file), None, Some(genesis)) => {
-            certificate::verify(printed, files(file), &genesis, &args.roots)
+    match (&args.file, &args.bundle) {
+        (_, Some(bundle)) => verify_bundle(printed, args, bundle, pinned),
+        (Some(file), None) if pinned.is_some() || args.has_other_anchor() => {
+            verify_file(printed, args, file, pinned)
         }
         _ => Err(Failure::say(
             Exit::Usage,
-            "--genesis is missing: the genesis document is needed to verify a certificate",
+            "--genesis is missing: name the genesis document, from someone you trust",
         )),
     }
+}
+
+/// Verifies a certificate, a decision file or a bundle.
+fn verify_file(
+    printed: PrintedChecks<'_>,
+    args: &VerifyArgs,
+    path: &Path,
+    pinned: Option<Genesis>,
+) -> Result<(), Failure> {
+    let bytes = trusted::read(path)?;
+    let needs_bundle = args.has_other_anchor() || args.rule.is_some() || !args.with.is_empty();
+    match (CertificateFile::parse(&bytes), pinned) {
+        (Err(FormError::Bundle), pinned) if path.is_file() => {
+            drop(bytes);
+            verify_bundle(printed, args, path, pinned)
+        }
+        // A pipe can be read only once.
+        (Err(FormError::Bundle), pinned) => {
+            let copy = NamedTempFile::new().and_then(|copy| fs::write(&copy, bytes).map(|()| copy));
+            let copy = copy.map_err(Failure::context("cannot copy the bundle"))?;
+            verify_bundle(printed, args, copy.path(), pinned)
+        }
+        (file, Some(genesis)) if !needs_bundle => {
+            certificate::verify(printed, args.files(path), file, &genesis, &args.roots)
+        }
+        (Err(FormError::Json(_)), pinned) => verify_bundle(printed, args, path, pinned),
+        _ => Err(Failure::say(
+            Exit::Usage,
+            "--cluster-id, --anchor, --with and --rule need a bundle, but the file is none",
+        )),
+    }
+}
+
+fn verify_bundle(
+    printed: PrintedChecks<'_>,
+    args: &VerifyArgs,
+    bundle: &Path,
+    pinned: Option<Genesis>,
+) -> Result<(), Failure> {
+    if !args.roots.committee_certificates.is_empty() {
+        return Err(Failure::say(
+            Exit::Usage,
+            "a bundle contains the certificates of its committees; leave out --committee-certificates",
+        ));
+    }
+    let anchor = args.anchor.as_deref().map(read_anchor).transpose()?;
+    let anchored = anchor.as_ref().map(|anchor| anchor.list().cluster());
+    let pin = match (&pinned, args.cluster_id.or(anchored)) {
+        (Some(genesis), _) => Pin::Genesis(genesis),
+        (None, Some(cluster)) => Pin::Id(cluster),
+        (None, None) => Pin::None,
+    };
+    let (foundings, rule) = (&args.roots.accept_founding, args.demanded_rule(pin)?);
+    let demands = recount::Demands {
+        rule,
+        anchor,
+        bodies: &args.with,
+        body_foundings: &args.with_founding,
+    };
+    recount::verify(printed, args.files(bundle), pin, foundings, &demands)
 }
 
 /// Returns the path of the quantum-safe proof for a bundle.

@@ -13,6 +13,7 @@ use aegis_files::secret;
 use aegis_ledger::{Founding, FoundingFile, Genesis, STATEMENT_BYTES_MAX};
 use aegis_node::folder::administrator_keys;
 use clap::Args;
+use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
@@ -42,9 +43,6 @@ pub(crate) struct FoundArgs {
     /// Do not compare the nodes' tables first; seats with unconfirmed tables may then stay silent
     #[arg(long, conflicts_with = "sign")]
     no_comparison: bool,
-    /// Do not ask for confirmation
-    #[arg(short, long)]
-    yes: bool,
 }
 
 fn parse_seat(text: &str) -> Result<(String, Jwk), String> {
@@ -88,7 +86,7 @@ pub(crate) async fn run(
         context.console.note(format_args!(
             "You also accept the tables with the digest {}, which all new seats have after log entry {}.",
             accepted.digest, accepted.index
-        ))?;
+        ));
     }
     warn_of_lost_keys(context, client).await?;
     let shown = path.display();
@@ -107,7 +105,7 @@ pub(crate) async fn run(
          certificates also needs {shown}.",
         seats.join(", ")
     );
-    if !args.yes && !context.console.confirm(&question)? {
+    if !context.console.confirm(&question)? {
         return Err(Failure::not_confirmed("--yes"));
     }
     for key in own_keys(&genesis, operator, &args.keys)? {
@@ -133,10 +131,13 @@ pub(crate) async fn run(
     let signed = file.statements.len();
     if signed < needed {
         write(&with_tables)?;
-        return context.console.line(format_args!(
-            "{signed} of {needed} required administrators have signed. The next one runs:\n  \
-             aegis committee found --sign {shown} --administrator-key FILE"
-        ));
+        return context.console.show(
+            &json!({"file": path.to_string_lossy(), "signed": signed, "needed": needed}),
+            format_args!(
+                "{signed} of {needed} required administrators have signed. The next one runs:\n  \
+                 aegis committee found --sign {shown} --administrator-key FILE"
+            ),
+        );
     }
     // Finds errors before the file is written.
     let founding = Founding::read(&genesis, &file.statements).map_err(Failure::failed)?;
@@ -147,18 +148,18 @@ pub(crate) async fn run(
             "if the cluster has changed since the first signature, remove {shown} and start again"
         ))
     })?;
-    if context.wants_json() {
-        return context.show_json(&answer);
-    }
     let committee = &founding.committee;
     let count = SeatCount::new(committee.seats.len()).map_or(0, SeatCount::count);
-    context.console.line(format_args!(
-        "Appointed a committee of {count} for epoch {}, from closing {} on.\n\
-         Publish {shown} together with the genesis document. Without it, nobody can verify the\n\
-         certificates of this committee and of later ones:\n  \
-         aegis verify FILE --genesis genesis.json --accept-founding {shown}",
-        committee.epoch, committee.since,
-    ))
+    context.console.show_answer(
+        &answer,
+        format_args!(
+            "Appointed a committee of {count} for epoch {}, from closing {} on.\n\
+             Publish {shown} together with the genesis document. Without it, nobody can verify the\n\
+             certificates of this committee and of later ones:\n  \
+             aegis verify FILE --genesis genesis.json --accept-founding {shown}",
+            committee.epoch, committee.since,
+        ),
+    )
 }
 
 async fn warn_of_lost_keys(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
@@ -167,10 +168,10 @@ async fn warn_of_lost_keys(context: &mut Context<'_>, client: &Client) -> Result
         Err(error) if error.refusal() == Some("no_committee") => None,
         Err(error) => return Err(error.into()),
     };
-    match keys.is_some_and(|keys| keys.has_signing_key) {
-        true => context.console.note(format_args!("warning: {LOST_KEYS}")),
-        false => Ok(()),
+    if keys.is_some_and(|keys| keys.has_signing_key) {
+        context.console.note(format_args!("warning: {LOST_KEYS}"));
     }
+    Ok(())
 }
 
 /// Builds the statement to sign from the cluster's current state.

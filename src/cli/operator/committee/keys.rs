@@ -58,11 +58,10 @@ pub(super) async fn run(
     context.console.note(format_args!(
         "that the present epoch is {} and the incarnation {} is the node's word",
         committee.epoch, status.incarnation
-    ))?;
-    if context.wants_json() {
-        return context.console.json(&signers.to_json());
-    }
-    context.console.raw(signers.policy().as_bytes())
+    ));
+    context
+        .console
+        .deliver(&signers.to_json(), signers.policy())
 }
 
 impl CheckpointSigners {

@@ -45,10 +45,7 @@ pub(super) async fn examine(
         "summary": diagnosis.health.headline,
         "findings": diagnosis.findings,
     });
-    match context.wants_json() {
-        true => context.console.json(&summary)?,
-        false => context.console.line(render(&diagnosis))?,
-    }
+    context.console.show(&summary, render(&diagnosis))?;
     let verdict = match diagnosis.health.is_good {
         true => Ok(()),
         false => Err(Failure::quiet(Exit::Negative)),

@@ -34,13 +34,12 @@ pub(super) async fn examine(
     let summary = outcome
         .as_ref()
         .map_or_else(Failure::to_string, String::clone);
-    if context.wants_json() {
-        let healthy = outcome.is_ok();
-        context
-            .console
-            .json(&json!({"healthy": healthy, "summary": summary}))?;
-    } else if outcome.is_ok() {
-        context.console.line(&summary)?;
+    let healthy = outcome.is_ok();
+    context
+        .console
+        .json(&json!({"healthy": healthy, "summary": summary}))?;
+    if healthy {
+        context.console.line(&summary);
     }
     Ok((describe(path, &summary), outcome.map(drop)))
 }

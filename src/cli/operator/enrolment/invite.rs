@@ -48,7 +48,7 @@ pub(crate) struct InviteArgs {
     #[arg(long, default_value = "member", conflicts_with = "file")]
     role: Role,
     /// How long the link works, like 12h or 7d
-    #[arg(long = "for", value_name = "TIME", value_parser = parse_seconds, default_value = "7d")]
+    #[arg(long = "for", value_name = "DURATION", value_parser = parse_seconds, default_value = "7d")]
     seconds: u64,
     #[command(flatten)]
     list: InviteListArgs,
@@ -66,7 +66,7 @@ impl InviteArgs {
         if self.public_url.is_none() && serve::is_local(&url) {
             context.console.note(
                 "this link works only on this machine; to invite others, set --public-url of `aegis registrar serve`",
-            )?;
+            );
         }
         let cluster_id = client.cluster_id().await?;
         let inviter = Inviter {
@@ -95,10 +95,9 @@ impl InviteArgs {
         let invitation = Invitation::new(cluster_id, id.clone(), name, kind, lasting);
         let invitation = invitation.for_present_keys(&client).await?;
         let link = inviter.invite(invitation, self.role).await?;
-        match context.wants_json() {
-            true => context.console.json(&json!({"agent_id": id, "link": link})),
-            false => context.console.line(link),
-        }
+        context
+            .console
+            .deliver(&json!({"agent_id": id, "link": link}), format!("{link}\n"))
     }
 }
 
@@ -114,7 +113,8 @@ pub(super) async fn invited(context: &mut Context<'_>, dir: &Path) -> Result<(),
         .into_iter()
         .map(|agent| (agent.agent_id, agent.registered_at))
         .collect();
-    let rows = invitees.into_iter().map(|(id, invitee)| {
+    let (mut table, mut rows) = (TextTable::new(&["AGENT", "NAME", "STATE"]), Vec::new());
+    for (id, invitee) in invitees {
         let joined = agents.get(&id).copied();
         let state = match joined {
             Some(at) => format!("joined {}", local(at.timestamp())),
@@ -122,17 +122,8 @@ pub(super) async fn invited(context: &mut Context<'_>, dir: &Path) -> Result<(),
             None if invitee.has_expired() => "not joined; the invitation has expired".to_owned(),
             None => "not joined yet".to_owned(),
         };
-        (id, invitee.name, joined, state)
-    });
-    if context.wants_json() {
-        let rows = rows.map(|(id, name, joined, _)| {
-            json!({"agent_id": id, "name": name, "has_joined": joined.is_some()})
-        });
-        return context.console.json(&rows.collect::<Vec<_>>());
+        table.row(&[&id, &invitee.name, &state]);
+        rows.push(json!({"agent_id": id, "name": invitee.name, "has_joined": joined.is_some()}));
     }
-    let mut table = TextTable::new(&["AGENT", "NAME", "STATE"]);
-    for (id, name, _, state) in rows {
-        table.row(&[&id, &name, &state]);
-    }
-    context.console.line(table)
+    context.console.show(&rows, table)
 }

@@ -1,6 +1,6 @@
 //! `aegis join`: creates a key, registers it with an invitation, and writes the files that `aegis` needs from then on.
 
-use std::path::{Path, PathBuf, absolute};
+use std::path::{self, Path, PathBuf};
 
 use aegis_crypto::SecretKey;
 use aegis_crypto::claims::AgentType;
@@ -131,11 +131,19 @@ struct Setting {
     value: String,
 }
 
+fn absolute(file: &Path) -> Result<PathBuf, Failure> {
+    path::absolute(file).map_err(Failure::context("cannot find the current folder"))
+}
+
 impl From<JoinError> for Failure {
     fn from(error: JoinError) -> Self {
         match error {
             JoinError::Unreachable { .. } => Self::new(Exit::Unreachable, error),
             JoinError::Waiting => Self::new(Exit::Negative, error),
+            JoinError::Refused(ref detail) => {
+                let problem = json!({"detail": detail});
+                Self::failed(error).with_problem(Some(problem))
+            }
             error => Self::failed(error),
         }
     }
@@ -183,12 +191,12 @@ pub(crate) async fn join(context: &mut Context<'_>, args: &JoinArgs) -> Result<(
     if !left.token.exists() {
         context.console.note(format_args!(
             "the registrar issued no token; if reading needs one, an operator creates it with: aegis agent token {id}"
-        ))?;
+        ));
     }
     let settings = quoted(&settings.display().to_string());
     context.console.line(format_args!(
         "you take part as {id}\nto vote, run:\n  . {settings}\n  aegis vote PROPOSAL for"
-    ))?;
+    ));
     if invitation.r#type != AgentType::Llm {
         return Ok(());
     }
@@ -198,7 +206,8 @@ pub(crate) async fn join(context: &mut Context<'_>, args: &JoinArgs) -> Result<(
     let flags: String = flags.collect();
     context.console.line(format_args!(
         "to let a language model take part, give it this MCP server:\n  aegis mcp{flags}"
-    ))
+    ));
+    Ok(())
 }
 
 impl JoinArgs {

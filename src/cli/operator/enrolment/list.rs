@@ -46,9 +46,6 @@ pub(super) struct InviteListArgs {
     /// The list's text encoding, like windows-1250; detected by default
     #[arg(long, value_name = "NAME", requires = "file", conflicts_with = "name")]
     encoding: Option<String>,
-    /// Do not ask for confirmation at a terminal
-    #[arg(long, requires = "file", conflicts_with = "name")]
-    yes: bool,
 }
 
 impl InviteListArgs {
@@ -77,8 +74,8 @@ impl InviteListArgs {
             allows_weights: true,
         };
         let plan = list.plan(known, &rules);
-        context.console.note(summary(&plan))?;
-        if self.dry_run && context.wants_json() {
+        context.console.note(summary(&plan));
+        if self.dry_run {
             context.console.json(&plan)?;
         }
         if !plan.refused.is_empty() && !self.skip_refused {
@@ -94,7 +91,7 @@ impl InviteListArgs {
             1 => "1 person gets a link".to_owned(),
             people => format!("{people} people get a link"),
         };
-        match self.yes || context.console.goes_on(&question)? {
+        match context.console.goes_on(&question)? {
             true => Ok(Some(plan)),
             false => Err(Failure::not_confirmed("--yes")),
         }
@@ -113,20 +110,16 @@ impl InviteListArgs {
                 Failure::failed(error).advise("run the command again to get the same links")
             })?;
             let done = format_args!("Wrote the links to {}.", out.display());
-            context.console.note(done)?;
+            context.console.note(done);
         }
-        if context.wants_json() {
-            let rows = plan.rows.iter().zip(links).filter_map(|(row, link)| {
-                let ((id, link), person) = (link.as_ref()?, &row.person);
-                Some(
-                    json!({"name": person.name, "agent_id": id, "link": link, "mail": person.mail}),
-                )
-            });
-            return context.console.json(&rows.collect::<Vec<_>>());
-        }
+        let rows = plan.rows.iter().zip(links).filter_map(|(row, link)| {
+            let ((id, link), person) = (link.as_ref()?, &row.person);
+            Some(json!({"name": person.name, "agent_id": id, "link": link, "mail": person.mail}))
+        });
+        let rows: Vec<_> = rows.collect();
         match self.out {
-            Some(_) => Ok(()),
-            None => context.console.raw(plan.table(links).plain().as_bytes()),
+            Some(_) => context.console.json(&rows),
+            None => context.console.deliver(&rows, plan.table(links).plain()),
         }
     }
 }

@@ -41,7 +41,9 @@ impl MailArgs {
             let mailbox = folder.links().map_err(Failure::failed)?.tag(address);
             folder.unblock(mailbox).map_err(Failure::failed)?;
             let done = format!("{address} can get one more invitation or confirmation.");
-            return context.console.line(done);
+            return context
+                .console
+                .show(&json!({"unblocked": address.to_string()}), done);
         }
         let name = self
             .name
@@ -52,15 +54,12 @@ impl MailArgs {
             space.set_limit(limit).map_err(Failure::failed)?;
         }
         let (limit, confirmed, waiting) = figures(&space).map_err(Failure::failed)?;
-        if context.wants_json() {
-            let state = json!({"space": name, "mails_a_day": limit, "addresses": confirmed, "waiting": waiting});
-            return context.console.json(&state);
-        }
         let state = match limit {
             0 => "off".to_owned(),
             limit => format!("on, with at most {limit} mails a day"),
         };
-        context.console.line(format_args!(
+        let result = json!({"space": name, "mails_a_day": limit, "addresses": confirmed, "waiting": waiting});
+        context.console.show(&result, format_args!(
             "Mail for the space {name} is {state}.\nConfirmed addresses: {confirmed}\nMails in the outbox: {waiting}"
         ))
     }

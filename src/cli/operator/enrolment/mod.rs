@@ -111,8 +111,9 @@ pub(crate) async fn run(
                     "approved; the new key of {} works in a few seconds",
                     device.agent
                 );
+                let approved = json!({"kid": kid, "agent_id": device.agent});
                 queue.approve_device(kid, device)?;
-                return context.console.line(words);
+                return context.console.show(&approved, words);
             }
             let client = context.client()?;
             let id = id_of(&client, id.as_ref()).await?;
@@ -128,15 +129,18 @@ pub(crate) async fn run(
             let invitation = asking.invitation(*kid, cluster_id, id.clone());
             queue.invite(kid, &inviter.sign_latest(invitation).await?)?;
             let words = format!("approved; {id} joins when the requester runs `aegis join` again");
-            context.console.line(words)
+            context
+                .console
+                .show(&json!({"kid": kid, "agent_id": id}), words)
         }
         RegistrarCommand::Refuse { kid, dir } => {
             let queue = JoinQueue::open(dir)?;
             queue.asked(kid)?.ok_or(QueueError::UnknownRequest(*kid))?;
             queue.refuse(kid)?;
-            context
-                .console
-                .line(format_args!("refused the request with the key {kid}"))
+            context.console.show(
+                &json!({"kid": kid}),
+                format_args!("refused the request with the key {kid}"),
+            )
         }
     }
 }
@@ -174,20 +178,8 @@ impl From<InviteError> for Failure {
 
 fn pending(context: &mut Context<'_>, dir: &Path) -> Result<(), Failure> {
     let waiting = JoinQueue::open(dir)?.waiting()?;
-    if context.wants_json() {
-        let rows = waiting.iter().map(|(kid, asking)| {
-            let device = asking.device.as_ref();
-            let agent = device.map(|device| &device.agent);
-            let asked_by = device.and_then(|device| Some(&device.replacement.as_ref()?.asked_by));
-            json!({
-                "kid": kid, "name": asking.name, "type": asking.r#type, "adds_key_to": agent,
-                "asked_by": asked_by,
-            })
-        });
-        return context.console.json(&rows.collect::<Vec<_>>());
-    }
     let mut table = TextTable::new(&["KEY", "TYPE", "NAME"]);
-    for (kid, asking) in waiting {
+    for (kid, asking) in &waiting {
         let name = match &asking.device {
             Some(device) => match &device.replacement {
                 Some(link) => format!(
@@ -200,5 +192,14 @@ fn pending(context: &mut Context<'_>, dir: &Path) -> Result<(), Failure> {
         };
         table.row(&[&kid, &asking.r#type.as_str(), &name]);
     }
-    context.console.line(table)
+    let rows = waiting.iter().map(|(kid, asking)| {
+        let device = asking.device.as_ref();
+        let agent = device.map(|device| &device.agent);
+        let asked_by = device.and_then(|device| Some(&device.replacement.as_ref()?.asked_by));
+        json!({
+            "kid": kid, "name": asking.name, "type": asking.r#type, "adds_key_to": agent,
+            "asked_by": asked_by,
+        })
+    });
+    context.console.show(&rows.collect::<Vec<_>>(), table)
 }

@@ -9,6 +9,7 @@ use aegis_ledger::{AgentId, Principal};
 use aegis_mailing::MailFolder;
 use aegis_registrar::JoinQueue;
 use clap::Args;
+use serde_json::json;
 
 use super::{RegistrarKey, id_of};
 use crate::connection::context::Context;
@@ -48,9 +49,10 @@ impl RevokeArgs {
         }
         let outbox = MailFolder::of_registrar(&self.dir).space_of(&id).outbox();
         outbox.withdraw_invitation(&id).map_err(Failure::failed)?;
-        context
-            .console
-            .line(format_args!("revoked the invitation of {id}"))
+        context.console.show(
+            &json!({"agent_id": id}),
+            format_args!("revoked the invitation of {id}"),
+        )
     }
 
     /// The state of the latest invitation; `None` if this version does not know it.

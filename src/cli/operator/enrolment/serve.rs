@@ -12,6 +12,7 @@ use aegis_registrar::{
 };
 use clap::Args;
 use reqwest::Url;
+use serde_json::json;
 use tokio::net::TcpListener;
 
 use super::RegistrarKey;
@@ -145,7 +146,7 @@ impl EnrolmentServeArgs {
             "cannot listen on {}",
             self.listen
         )))?;
-        let address = listener.local_addr()?;
+        let address = listener.local_addr().map_err(Failure::failed)?;
         let public_url = self
             .public_url
             .as_ref()
@@ -169,7 +170,7 @@ impl EnrolmentServeArgs {
         if is_local(&endpoint) && !is_local(&public_url) {
             context.console.note(format_args!(
                 "people on other machines cannot reach the cluster at {endpoint}: set `api.public_url` on its nodes"
-            ))?;
+            ));
         }
         let cluster_id = Digest::of(&genesis);
         let space = home::current(&client).await?;
@@ -181,9 +182,10 @@ impl EnrolmentServeArgs {
         let (key, url) = (self.key.read()?, public_url.clone());
         let registrar = RegistrarServer::new(&client, key, queue, url, cluster_id, cluster);
         let registrar = registrar.with_logins(logins, space);
-        context
-            .console
-            .line(format_args!("the registrar listens at {public_url}"))?;
+        context.console.show(
+            &json!({"url": public_url}),
+            format_args!("the registrar listens at {public_url}"),
+        )?;
         let mut stop = StopSignals::new()?;
         let stop = async move { stop.asked().await };
         supervision.mark_started();
@@ -228,7 +230,7 @@ impl EnrolmentServeArgs {
             Ok(()) => {}
             Err(error @ ProviderError::Away { .. }) => {
                 let what = format_args!("{error}; people can log in once it answers");
-                context.console.note(what)?;
+                context.console.note(what);
             }
             Err(error @ ProviderError::Unfit(_)) => {
                 let failure = Failure::failed(error);
@@ -245,7 +247,7 @@ impl EnrolmentServeArgs {
             context.console.note(format_args!(
                 "everybody with an account at {issuer} can join; to limit that, use --allow-domain, --allow-email, \
                  --allow-group or --allow-tenant"
-            ))?;
+            ));
         }
         Ok(Some(Logins::new(provider, rules)))
     }

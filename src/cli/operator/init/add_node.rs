@@ -83,7 +83,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         let join = join_command(&node, args.replaces);
         context.console.note(format_args!(
             "Created node {id}. If it has not joined when this command ends, run: {join}"
-        ))?;
+        ));
     }
     args.own.deliver_all(&folder, new)?;
 
@@ -92,17 +92,17 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
             "note: {} belongs to node {owner}, so node {id} gets other ports. If it replaces that node, create it with \
              --replaces {owner}.",
             plain(&address)
-        ))?;
+        ));
     }
     let seat_key = public.first().map(|(_, key)| *key);
     let joined = running.as_ref().ok().filter(|_| args.own.through.is_some());
-    if !context.wants_json() && joined.is_none() {
+    if joined.is_none() {
         context.console.line(format_args!(
             "Created the files of node {id} in {}.",
             folder.node(id).display()
-        ))?;
+        ));
     }
-    settings.show(context)?;
+    settings.show(context);
     if context.wants_json() {
         context.console.last_json(&json!({
             "cluster_id": cluster_id,
@@ -114,6 +114,9 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
             "incarnation": incarnation,
             "settings": settings,
         }))?;
+        if joined.is_none() {
+            return Ok(());
+        }
     }
     if let Some(running) = joined {
         let (endpoints, token_file) = running.access.clone();
@@ -124,20 +127,19 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
         (context.global.endpoint, context.global.token_file) = (endpoints, Some(token_file));
         return join(context, &node, args.replaces, seat_key);
     }
-    if context.wants_json() {
-        return Ok(());
-    }
     context
         .console
-        .line(next_steps(&folder, &node, args.replaces, seat_key))?;
+        .line(next_steps(&folder, &node, args.replaces, seat_key));
     let replaced = args.replaces.and_then(|old| nodes.member(old));
-    match replaced.filter(|old| !old.is_silent() && old.api_address == node.api_address()) {
-        Some(old) => context.console.line(format_args!(
+    if let Some(old) =
+        replaced.filter(|old| !old.is_silent() && old.api_address == node.api_address())
+    {
+        context.console.line(format_args!(
             "Stop node {} first. It still answers on these ports.",
             old.id
-        )),
-        None => Ok(()),
+        ));
     }
+    Ok(())
 }
 
 /// With an empty data folder, a node would not know what an old key has signed, and could contradict it.

@@ -57,9 +57,12 @@ pub(super) async fn explain(
         .find(|it| it.code == "snapshot_not_written");
     match alarms.next().or(of_leader) {
         Some(alarm) => fail(format!("node {new} cannot catch up: {}", alarm.detail)),
-        None => context.console.note(format_args!(
-            "Node {new} answers, but has not caught up yet. It may be receiving a snapshot."
-        )),
+        None => {
+            context.console.note(format_args!(
+                "Node {new} answers, but has not caught up yet. It may be receiving a snapshot."
+            ));
+            Ok(())
+        }
     }
 }
 

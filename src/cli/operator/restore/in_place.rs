@@ -61,7 +61,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), F
         )?,
     };
     for warning in &warnings {
-        context.console.note(format_args!("WARNING: {warning}"))?;
+        context.console.note(format_args!("WARNING: {warning}"));
     }
     if context.wants_json() {
         let mut result = json!(restored);
@@ -72,23 +72,23 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), F
     console.line(format_args!(
         "Restored index {} as incarnation {} into:",
         restored.index, restored.incarnation
-    ))?;
+    ));
     for folder in &restored.folders {
-        console.line(format_args!("  {}", folder.display()))?;
+        console.line(format_args!("  {}", folder.display()));
     }
     if args.plan.is_some() {
         console.line(
             "\nRestore the other nodes with the same plan. Delete it here, and start the node:",
-        )?;
+        );
     } else {
         console.line(format_args!(
             "\n{}",
             report::ended_text(&restored, args.newer.is_some())
-        ))?;
-        console.line("\nThe restored nodes refuse the old ones. Start them:")?;
+        ));
+        console.line("\nThe restored nodes refuse the old ones. Start them:");
     }
     for config in &args.to {
-        console.line(format_args!("  aegis serve --config {}", config.display()))?;
+        console.line(format_args!("  aegis serve --config {}", config.display()));
     }
     Ok(())
 }

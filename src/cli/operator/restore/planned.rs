@@ -26,7 +26,7 @@ pub(super) fn run(
         .folder
         .remember_restore(&[], &[], &members, &restored)?;
     for warning in &prepared.old.warnings {
-        context.console.note(format_args!("WARNING: {warning}"))?;
+        context.console.note(format_args!("WARNING: {warning}"));
     }
     if context.wants_json() {
         let mut result = json!(restored);
@@ -45,8 +45,8 @@ pub(super) fn run(
         restored.incarnation,
         file.display(),
         report::ended_text(&restored, args.newer.is_some()),
-    ))?;
-    console.line(report::members_text(&members))?;
+    ));
+    console.line(report::members_text(&members));
     let name = |path: &Path| quoted(&path.file_name().unwrap_or_default().to_string_lossy());
     let settings = Some(settings_file(&args.snapshot)).filter(|it| it.exists());
     let files = [file, &args.snapshot]
@@ -60,7 +60,8 @@ pub(super) fn run(
         files.map(name).collect::<Vec<_>>().join(", "),
         name(&args.snapshot),
         name(file),
-    ))
+    ));
+    Ok(())
 }
 
 /// Returns the members that the options name, or else the known ones. A node that joined after the snapshot is found in

@@ -111,7 +111,7 @@ pub(super) async fn receive(
     program: &[String],
     file: File,
     patience: Duration,
-    mut progress: impl FnMut(u64) -> Result<(), Failure>,
+    mut progress: impl FnMut(u64),
 ) -> Result<(Digest, u64), Failure> {
     let mut filter = Filter::start(program, file, patience)?;
     let mut checker = StreamChecker::new();
@@ -126,7 +126,7 @@ pub(super) async fn receive(
             let message = format!("{name} has not read the whole backup");
             return Err(Failure::say(Exit::Failed, message));
         }
-        progress(checker.bytes)?;
+        progress(checker.bytes);
     }
     filter.finish().await?;
     let bytes = checker.bytes;
@@ -137,14 +137,14 @@ pub(super) async fn receive(
 pub(super) async fn receive_plain(
     stream: &mut AnswerStream,
     mut file: File,
-    mut progress: impl FnMut(u64) -> Result<(), Failure>,
+    mut progress: impl FnMut(u64),
 ) -> Result<(), Failure> {
     let mut checker = StreamChecker::new();
     while let Some(piece) = stream.next().await? {
         checker.pass(&piece);
         let written = file.write_all(&piece);
         written.map_err(Failure::context("cannot write the drafts"))?;
-        progress(checker.bytes)?;
+        progress(checker.bytes);
     }
     checker.finish().map(drop).ok_or_else(damaged)
 }

@@ -22,6 +22,7 @@ use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::Context;
 use crate::operator::backup_paths;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 use crate::terminal::stop::unless_stopped;
 
 #[derive(Debug, Args)]
@@ -46,10 +47,9 @@ pub(crate) struct SaveArgs {
     /// uploaded.
     #[arg(long, value_name = "COMMAND")]
     upload: Option<UploadCommand>,
-    /// Fail if the node, the program or the upload makes no progress for this many seconds
-    #[arg(long, value_name = "SECONDS", default_value_t = 600, hide_short_help = true,
-          value_parser = clap::value_parser!(u32).range(1..))]
-    stall_timeout: u32,
+    /// Fail if the node, the program or the upload makes no progress for this long, in seconds or like 10m
+    #[arg(long, seconds(1..=u32::MAX.into()), default_value_t = 600, hide_short_help = true)]
+    stall_timeout: u64,
     /// A program that changes the snapshot on its way to the file, such as `-- age -r age1...`, which encrypts it
     #[arg(last = true, value_name = "PROGRAM")]
     through: Vec<String>,
@@ -57,7 +57,7 @@ pub(crate) struct SaveArgs {
 
 impl SaveArgs {
     fn patience(&self) -> Duration {
-        Duration::from_secs(self.stall_timeout.into())
+        Duration::from_secs(self.stall_timeout)
     }
 }
 
@@ -117,13 +117,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
         let content = receive(context, &source, &mut download, args).await?;
         Ok((source, content, drafts))
     };
-    let received = unless_stopped(receiving, "nothing was saved").await;
-    // A closed output usually ends a command with the code 0, which would pass for a backup here.
-    let never_done = |failure: Failure| match failure.exit() {
-        Exit::Done => failure.ending(Exit::Failed),
-        _ => failure,
-    };
-    let (source, content, drafts) = received.map_err(never_done)?;
+    let (source, content, drafts) = unless_stopped(receiving, "nothing was saved").await?;
     // Only its owner may read a snapshot, since it contains the texts of all proposals.
     download.keep(secret::FILE_MODE)?;
     // A failure of the drafts is reported last, so that it never costs the backup of the ledger.
@@ -156,8 +150,8 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     let uploading = upload_all(context, args, &file, source.status.cluster_id);
     let uploaded = unless_stopped(uploading, "the upload is incomplete").await;
 
-    let incomplete = |failure, missing| {
-        never_done(failure).noting(&format!(
+    let incomplete = |failure: Failure, missing| {
+        failure.noting(&format!(
             "the snapshot is saved as {}, but {missing}; it does not count as a backup, and no older one was removed",
             file.display()
         ))
@@ -168,7 +162,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     settings.map_err(|it| incomplete(it, "the nodes' settings are not"))?;
     let uploaded = uploaded.map_err(|it| incomplete(it, "not all files are uploaded"))?;
     for note in conclude(&source, args, &file, &origin).await? {
-        context.console.note(note)?;
+        context.console.note(note);
     }
     let saved = SavedSnapshot {
         content,
@@ -237,15 +231,19 @@ async fn receive(
     let (mut stream, index) = source.request(context).await?;
     let unsaved = |failure: Failure| failure.noting("nothing was saved");
     let mut count = context.console.byte_count("snapshot");
-    let progress = |received| count.at(received);
+    let mut progress = |received| count.at(received);
     let filtered = if program.is_empty() {
-        download.receive(&mut stream, progress).await.map(|_| None)
+        let received = download.receive(&mut stream, |bytes| {
+            progress(bytes);
+            Ok(())
+        });
+        received.await.map(|_| None)
     } else {
         let passed = filter::receive(&mut stream, program, download.file()?, patience, progress);
         passed.await.map(Some)
     };
-    if count.finish()? && filtered.is_ok() {
-        context.console.note("checking the file")?;
+    if count.finish() && filtered.is_ok() {
+        context.console.note("checking the file");
     }
     Ok(match filtered.map_err(unsaved)? {
         None => SavedContent::Plain(snapshot_summary(download.path())?),
@@ -275,13 +273,13 @@ async fn receive_drafts(
             filter::receive(&mut stream, program, download.file()?, patience, progress).await?;
             output::check_drafts(download.path(), program)?;
         }
-        count.finish()?;
+        count.finish();
         return Ok(Some(download));
     }
     context.console.note(format_args!(
         "warning: {} has an older version without drafts, so only the snapshot is saved",
         source.endpoint
-    ))?;
+    ));
     Ok(None)
 }
 
@@ -297,7 +295,7 @@ async fn save_settings(
     if settings.nodes.is_empty() {
         context.console.note(
             "warning: no node has reported its settings, which older versions do not. Keep a node.toml with the backup.",
-        )?;
+        );
     }
     Ok(())
 }
@@ -356,16 +354,17 @@ fn show(
         origin.cluster_id,
         origin.incarnation,
         origin.bytes,
-    ))?;
+    ));
     if let Some(drafts) = saved.drafts_file {
         let line = format!("drafts       {}", drafts.display());
-        context.console.line(line)?;
+        context.console.line(line);
     }
     if !saved.uploaded.is_empty() {
         let line = format!("uploaded     {}", saved.uploaded.join(", "));
-        context.console.line(line)?;
+        context.console.line(line);
     }
     context.console.note(
         "Keep the snapshot together with a copy of the folder `operator`: `aegis restore` needs both.",
-    )
+    );
+    Ok(())
 }

@@ -112,7 +112,7 @@ impl SnapshotSource {
             }
             if !is_told {
                 let waiting = format!("waiting for {endpoint}: {reason}");
-                context.console.note(waiting)?;
+                context.console.note(waiting);
                 is_told = true;
             }
             tokio::time::sleep(RETRY_PAUSE).await;

@@ -69,7 +69,7 @@ impl UploadCommand {
             let position = file.stream_position().map_err(unreadable())?;
             if position != read {
                 (read, advanced) = (position, Instant::now());
-                bar.at(read)?;
+                bar.at(read);
             }
             match ended {
                 Some(status) if !status.success() => {

@@ -42,10 +42,10 @@ pub(super) struct GossipBenchArgs {
     #[arg(long, value_name = "PERCENT", default_value_t = 0, value_parser = value_parser!(u8).range(..100))]
     liars: u8,
     /// For how long the two halves of the world cannot reach each other, from the time of the news on
-    #[arg(long, value_name = "TIME", default_value = "0", value_parser = simulated_time)]
+    #[arg(long, value_name = "DURATION", default_value = "0", value_parser = simulated_time)]
     partition: Duration,
     /// For how long the mirrors look for neighbours before there is news
-    #[arg(long, value_name = "TIME", default_value = "1h", value_parser = warmup_time)]
+    #[arg(long, value_name = "DURATION", default_value = "1h", value_parser = warmup_time)]
     warmup: Duration,
     /// The same seed gives the same results
     #[arg(long, value_name = "N", default_value_t = 1)]
@@ -190,7 +190,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &GossipBenchArgs) -> Result<(
     for &mirrors in &args.mirrors {
         context
             .console
-            .note(format_args!("simulating {mirrors} mirrors"))?;
+            .note(format_args!("simulating {mirrors} mirrors"));
         let choices = args.spread.iter();
         rows.extend(choices.map(|choice| SpreadRow::simulated(scenario(mirrors), *choice)));
         rows.push(SpreadRow::calculated(
@@ -211,18 +211,16 @@ pub(super) fn run(context: &mut Context<'_>, args: &GossipBenchArgs) -> Result<(
         .max()
         .unwrap_or(IDLE_MIRRORS_MAX);
     let idle = idle_bytes_per_day(scenario(largest.min(IDLE_MIRRORS_MAX)));
-    if context.wants_json() {
-        return context
-            .console
-            .json(&json!({"runs": rows, "idle_bytes_per_day": idle}));
-    }
-    context.console.line(table(&rows))?;
+    context
+        .console
+        .json(&json!({"runs": rows, "idle_bytes_per_day": idle}))?;
+    context.console.line(table(&rows));
     context.console.line(format_args!(
         "\nGossip is simulated, and counts what honest mirrors send until all of them know, or for 20 minutes.\n\
          Raft and PBFT are calculated for the same delays and sizes, without losses or faults.\n\
          Without news, a mirror's gossip sends {} MB a day.",
         megabytes(idle)
-    ))?;
+    ));
     if args.liars == 0 {
         return Ok(());
     }
@@ -230,7 +228,8 @@ pub(super) fn run(context: &mut Context<'_>, args: &GossipBenchArgs) -> Result<(
     context.console.line(format_args!(
         "{FALSE_ADDRESSES} false addresses took at most {} neighbours of a mirror.",
         most.unwrap_or(0)
-    ))
+    ));
+    Ok(())
 }
 
 #[cfg(test)]

@@ -18,6 +18,7 @@ use crate::connection::context::Context;
 use crate::connection::orders::OrderSigner;
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 use crate::tools::demo::nodes::DemoNodes;
 
 /// How long the nodes may take to become ready.
@@ -35,8 +36,8 @@ pub(super) struct LocalArgs {
     #[arg(long, value_name = "N", value_delimiter = ',', default_value = "64",
           value_parser = clap::value_parser!(u32).range(1..=10_000))]
     connections: Vec<u32>,
-    /// How long to measure in each run, in seconds
-    #[arg(long, value_name = "SECONDS", default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=3600))]
+    /// How long to measure in each run, in seconds or like 2m
+    #[arg(long, seconds(1..=3600), default_value_t = 10)]
     duration: u64,
     /// The number of ballots for all runs in one cluster. A run that has used up its share ends early
     #[arg(long, value_name = "N", default_value_t = 100_000, value_parser = clap::value_parser!(u32).range(1..))]
@@ -71,7 +72,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
         context.console.note(match committee {
             false => "Measuring three voting nodes without a committee.",
             true => "Measuring three voting nodes and a witness, each with a committee seat.",
-        })?;
+        });
         let measured = in_new_cluster(committee, async |folder, endpoints, pids| {
             bench(args, folder, endpoints, pids).await
         });
@@ -84,7 +85,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &LocalArgs) -> Result<(
         if let Some(line) = local.run.bottleneck_line() {
             context
                 .console
-                .note(format_args!("{}, {line}", local.cluster()))?;
+                .note(format_args!("{}, {line}", local.cluster()));
         }
     }
     Ok(())

@@ -21,6 +21,7 @@ use clap::{Args, Subcommand, ValueEnum};
 use crate::connection::context::Context;
 use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
 use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::options::SharedOption as _;
 use crate::terminal::stop::StopSignals;
 
 #[derive(Debug, Args)]
@@ -62,11 +63,11 @@ struct VotesArgs {
     #[arg(long, value_name = "N", value_delimiter = ',', default_value = "64",
           value_parser = clap::value_parser!(u32).range(1..=10_000))]
     connections: Vec<u32>,
-    /// How long to measure in each run, in seconds
-    #[arg(long, value_name = "SECONDS", default_value_t = 10, value_parser = clap::value_parser!(u64).range(1..=3600))]
+    /// How long to measure in each run, in seconds or like 2m
+    #[arg(long, seconds(1..=3600), default_value_t = 10)]
     duration: u64,
-    /// The warm-up time before each run, in seconds
-    #[arg(long, value_name = "SECONDS", default_value_t = 1, value_parser = clap::value_parser!(u64).range(0..=600))]
+    /// The warm-up time before each run, in seconds or like 2m
+    #[arg(long, seconds(0..=600), default_value_t = 1)]
     warmup: u64,
     /// The number of ballots in a request
     #[arg(long, value_name = "N", default_value_t = 1, value_parser = clap::value_parser!(u32).range(1..=256))]
@@ -184,7 +185,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
         context.console.note(format_args!(
             "these agents are left from a measurement that was killed; remove each with `aegis agent remove`: {}",
             left.join(", ")
-        ))?;
+        ));
     }
     if others > 0 {
         let doubt =
@@ -223,17 +224,21 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
         () = stop.asked() => Err(Failure::say(Exit::Failed, "interrupted")),
     };
     if measured.is_ok() && args.command.is_none() && args.votes.save.is_some() {
-        return context.console.note(format_args!(
+        context.console.note(format_args!(
             "the ballots can be cast until their proposals close; then remove the voters: `aegis agent remove {} \
              --guests`",
             agents.host()?.id
         ));
+        return Ok(());
     }
     let by = OrderSigner::default().keys(context.global.token_file.as_deref());
     let cancelled = opened.cancel(&client, &by).await.map_err(Failure::from);
     let removed = tokio::select! {
         removed = agents.remove(&mut context.console, &registrar) => removed.map_err(Failure::from),
-        () = stop.asked() => context.console.note(STILL_REGISTERED),
+        () = stop.asked() => {
+        context.console.note(STILL_REGISTERED);
+        Ok(())
+        }
     };
     measured.and(cancelled).and(removed)
 }
@@ -315,7 +320,7 @@ async fn votes(
     for (connections, bodies) in args.connections.iter().zip(bodies.chunks(share)) {
         context
             .console
-            .note(format_args!("{connections} connections"))?;
+            .note(format_args!("{connections} connections"));
         let load = LoadSettings {
             targets: &targets,
             connections: *connections,
@@ -330,8 +335,9 @@ async fn votes(
         report::append_markdown(path, &runs)?;
     }
     report::show(context, &runs)?;
-    let mut lines = runs.iter().filter_map(BallotRun::bottleneck_line);
-    lines.try_for_each(|line| context.console.note(line))
+    let lines = runs.iter().filter_map(BallotRun::bottleneck_line);
+    lines.for_each(|line| context.console.note(line));
+    Ok(())
 }
 
 /// The addresses that the ballots go to.

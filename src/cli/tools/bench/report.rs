@@ -21,11 +21,7 @@ pub(super) fn show_rows<R: Serialize>(
     runs: &[R],
     row: fn(&R) -> String,
 ) -> Result<(), Failure> {
-    if context.wants_json() {
-        context.console.json(&runs)
-    } else {
-        context.console.line(table(heading, runs, row))
-    }
+    context.console.show(&runs, table(heading, runs, row))
 }
 
 fn table<R>(heading: &str, runs: &[R], row: fn(&R) -> String) -> String {

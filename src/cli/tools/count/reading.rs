@@ -101,7 +101,7 @@ impl ElectionFileArgs {
     ) -> Result<Election, Failure> {
         let election = self.election(file, is_for_approval)?;
         for remark in &election.remarks.file {
-            context.console.note(plain(remark))?;
+            context.console.note(plain(remark));
         }
         Ok(election)
     }

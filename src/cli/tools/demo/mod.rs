@@ -30,6 +30,7 @@ use aegis_files::secret;
 use aegis_ledger::{AgentId, Genesis, Ordinal};
 use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports};
 use clap::Args;
+use serde_json::json;
 use tokio::sync::mpsc;
 use tokio::time::Instant;
 
@@ -127,10 +128,11 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DemoArgs) -> Result<()
     for id in killed {
         context.console.note(format_args!(
             "node {id} did not stop in time and was killed"
-        ))?;
+        ));
     }
     left?;
-    context.console.note("stopped")
+    context.console.note("stopped");
+    Ok(())
 }
 
 fn read_calls(file: Option<&Path>) -> Result<RollCalls, Failure> {
@@ -157,7 +159,7 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
         context.console.note(format_args!(
             "continuing with the cluster in {}",
             args.data.display()
-        ))?;
+        ));
         if folder.read_genesis()?.committee().is_none() {
             return Err(Failure::say(
                 Exit::Failed,
@@ -190,7 +192,7 @@ fn open_folder(context: &mut Context<'_>, args: &DemoArgs) -> Result<ClusterFold
     context.console.note(format_args!(
         "created cluster {cluster_id} in {}",
         args.data.display()
-    ))?;
+    ));
     Ok(folder)
 }
 
@@ -243,7 +245,7 @@ impl Demo<'_> {
         let before = voters.len().saturating_sub(registered);
         console.note(format_args!(
             "{registered} agents registered, {before} were registered before"
-        ))?;
+        ));
         let replay = Replay {
             calls: self.calls,
             voters: &voters,
@@ -251,7 +253,7 @@ impl Demo<'_> {
             clients: &clients,
         };
         let (decided, certified) = vote(console, &replay, &voters).await?;
-        console.line(report::table(&decided))?;
+        console.line(report::table(&decided));
         self.check(console, &decided, &clients).await?;
         parties::show(console, first, &voters, self.calls).await?;
         let newest = self.check_certificates(console, &genesis, &certified)?;
@@ -261,7 +263,7 @@ impl Demo<'_> {
         console.note(format_args!(
             "the demonstration took {:.1} s",
             began.elapsed().as_secs_f32()
-        ))?;
+        ));
         let first = decided.into_iter().next();
         let first = first.ok_or_else(|| Failure::say(Exit::Failed, "there are no bills"))?;
         Ok(DemoResult {
@@ -283,7 +285,7 @@ impl Demo<'_> {
             "{} certificates are valid, verified with {} alone",
             certified.len(),
             self.folder.genesis().display()
-        ))?;
+        ));
         Ok(newest)
     }
 
@@ -317,7 +319,7 @@ impl Demo<'_> {
         let deadline = Instant::now() + READY_TIMEOUT;
         let total = u64::try_from(self.places.len()).unwrap_or(u64::MAX);
         let mut progress = console.progress("nodes ready", total);
-        progress.at(0)?;
+        progress.at(0);
         for (place, done) in self.places.iter().zip(1..) {
             let client = clients
                 .first()
@@ -337,7 +339,7 @@ impl Demo<'_> {
                 }
                 tokio::time::sleep(READY_POLL).await;
             }
-            progress.at(done)?;
+            progress.at(done);
         }
         Ok(())
     }
@@ -375,7 +377,8 @@ impl Demo<'_> {
         console.line(format_args!(
             "\nAll figures match the file, and the {} nodes have the same audit log:\n{entries} entries, head {head}",
             self.places.len()
-        ))
+        ));
+        Ok(())
     }
 
     /// Returns the length and the head of each node's audit log. Equal neighbours are returned only once.
@@ -425,7 +428,13 @@ impl Demo<'_> {
             .collect();
         let leader = next::leader(&endpoints).await?;
         let link = self.offer_first_votes(played).await?;
-        console.line(first_votes::offer(&link))?;
+        let running = json!({
+            "endpoints": endpoints,
+            "token_file": self.folder.admin_token().to_string_lossy(),
+            "genesis": self.folder.genesis().to_string_lossy(),
+            "link": link,
+        });
+        console.show(&running, first_votes::offer(&link))?;
         console.line(next::commands(&TrialCluster {
             program: &next::program(),
             admin_token: &self.folder.admin_token(),
@@ -436,10 +445,9 @@ impl Demo<'_> {
                 genesis: &self.folder.genesis(),
                 proposal: &played.decided,
             }),
-        }))?;
-        console.line(
-            "\nPress Ctrl-C to stop the cluster. The next run continues with the same data.",
-        )?;
+        }));
+        console
+            .line("\nPress Ctrl-C to stop the cluster. The next run continues with the same data.");
         while !nodes.is_empty() {
             let ended = tokio::select! {
                 biased;
@@ -451,7 +459,7 @@ impl Demo<'_> {
                 ended.how(),
                 next::program(),
                 ended.config.display()
-            ))?;
+            ));
         }
         Err(Failure::say(Exit::Failed, "all nodes have ended"))
     }
@@ -468,7 +476,7 @@ async fn vote(
     let casting = cast(console, replay, voters, closed);
     let (bills, certified) = tokio::try_join!(casting, certified::collect(replay, to_certify))?;
     if let Some(took) = certified::took(&certified) {
-        console.note(took)?;
+        console.note(took);
     }
     let mut decided = Vec::new();
     for bill in bills {
@@ -487,7 +495,7 @@ async fn cast(
     let began = Instant::now();
     let ballots = u64::try_from(BILLS.len().saturating_mul(voters.len())).unwrap_or(u64::MAX);
     let mut progress = console.progress("ballots", ballots);
-    progress.at(0)?;
+    progress.at(0);
     let (mut bills, mut cast, mut done) = (Vec::new(), 0_u64, 0_u64);
     for column in 0..BILLS.len() {
         let bill = replay.propose(column).await?;
@@ -510,9 +518,9 @@ async fn cast(
         console.note(format_args!(
             "{cast} signed ballots in {:.3} s, {rate} a second",
             took.as_secs_f32()
-        ))?;
+        ));
     } else {
-        console.note("every ballot was cast in an earlier run")?;
+        console.note("every ballot was cast in an earlier run");
     }
     Ok(bills)
 }

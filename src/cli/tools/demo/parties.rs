@@ -36,7 +36,7 @@ pub(super) async fn show(
     console.line(format_args!(
         "\nWho agrees with whom: {all} members in two groups, found by their votes alone:\n\n{picture}\n\n\
          {with} of {all} are in the same group as most of their party"
-    ))?;
+    ));
     // This check is weak, since other roll calls may have more than two parties.
     if all > 0 && with.saturating_mul(2) < all {
         return Err(Failure::say(

@@ -116,7 +116,7 @@ impl Replay<'_> {
         let all = u64::try_from(self.voters.len()).unwrap_or(u64::MAX);
         if proposal.status != Status::Voting {
             *done = done.saturating_add(all);
-            progress.at(*done)?;
+            progress.at(*done);
             return Ok(0);
         }
         let voted = if proposal.state.votes.total > 0 {
@@ -141,7 +141,7 @@ impl Replay<'_> {
         let mut cast = 0_u64;
         while casts.try_next().await?.is_some() {
             (cast, *done) = (cast.saturating_add(1), done.saturating_add(1));
-            progress.at(*done)?;
+            progress.at(*done);
         }
         Ok(cast)
     }

@@ -81,7 +81,7 @@ impl<'b> Booth<'b> {
             let results = self.client.cast_batch(&votes.collect::<Vec<_>>()).await?;
             results.all_succeeded("cast the ballots")?;
             done += u64::try_from(batch.len()).unwrap_or(u64::MAX);
-            progress.at(done)?;
+            progress.at(done);
         }
         Ok(())
     }

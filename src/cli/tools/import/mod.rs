@@ -16,6 +16,7 @@ use aegis_explain::OptionCount;
 use aegis_explain::time::parse_seconds;
 use aegis_ledger::{DEFAULT_SPACE, ELECTORATE_MAX, Level, Method};
 use clap::{Args, Subcommand, ValueEnum};
+use serde_json::json;
 
 use crate::connection::context::Context;
 use crate::connection::orders::REGISTRAR_KEY;
@@ -78,14 +79,14 @@ impl From<RankedMethod> for Method {
 pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> Result<(), Failure> {
     let (ImportCommand::Election(args) | ImportCommand::Preflib(args)) = command;
     let mut election = args.reading.read(context, &args.file, false)?;
-    context.console.note(plain(&election.reading.to_string()))?;
+    context.console.note(plain(&election.reading.to_string()));
     if election.is_weighted() || election.budget.is_some() {
         let text = "the file has weights or a budget, but an import gives each voter one vote";
         return Err(Failure::say(Exit::Failed, text).advise(COUNT_IT));
     }
     rank_unjudged_last(&mut election, args.method)?;
     for remark in remarks(&election, &[args.method.into()], None) {
-        context.console.note(remark)?;
+        context.console.note(remark);
     }
     let voters = election.voters();
     if usize::try_from(voters).map_or(true, |voters| voters > ELECTORATE_MAX) {
@@ -106,14 +107,14 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
         () = stop.asked() => Err(Failure::say(Exit::Failed, "interrupted")),
     };
     let ended = if voted.is_err() {
-        context.console.note("cancelling the proposal")?;
+        context.console.note("cancelling the proposal");
         booth.withdraw().await?
     } else {
         None
     };
     tokio::select! {
         removed = booth.remove_voters(&mut context.console) => removed?,
-        () = stop.asked() => context.console.note(STILL_REGISTERED)?,
+        () = stop.asked() => context.console.note(STILL_REGISTERED),
     }
     voted.map_err(|failure| match ended {
         None => failure.advise(
@@ -126,10 +127,13 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> R
     let Some(proposal) = booth.proposal() else {
         return Ok(());
     };
-    context.console.line(proposal)?;
+    context
+        .console
+        .show(&json!({"proposal_id": proposal.to_string()}), proposal)?;
     let results = client.results(proposal).await?;
     let told = render_results(&results, &election)?;
-    context.console.note(told)
+    context.console.note(told);
+    Ok(())
 }
 
 /// A cluster's ballots cannot leave a candidate out of the comparisons. Fails if that would change the order of the candidates.

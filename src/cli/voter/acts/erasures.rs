@@ -113,7 +113,8 @@ pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
             &erasure.ordered_by,
         ]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }
 
 pub(super) async fn show(
@@ -122,10 +123,7 @@ pub(super) async fn show(
     no: ErasureNo,
 ) -> Result<(), Failure> {
     let answer = client.erasure(no).await?;
-    if context.wants_json() {
-        return context.show_json(&answer.raw);
-    }
-    context.console.line(describe(&answer))
+    context.console.show_answer(&answer.raw, describe(&answer))
 }
 
 fn describe(receipt: &ErasureReceipt) -> String {

@@ -38,11 +38,12 @@ pub(super) fn parse(text: &str) -> Result<Tier, String> {
 pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     let answer = client.tiers().await?;
     if context.wants_json() {
-        return context.show_json(&answer.raw);
+        return context.console.json_answer(&answer.raw);
     }
     if answer.sets.is_empty() {
         let note = "no tiers are set; to set some, see: aegis act set-tiers --help";
-        return context.console.note(note);
+        context.console.note(note);
+        return Ok(());
     }
     let mut table = TextTable::new(&["TIERS", "FIELD", "WINDOW", ">OVER", "NEEDS"]);
     for set in &answer.sets {
@@ -64,12 +65,12 @@ pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
             table.row(&[&set.name, &field, &window, &tier.over, &needs]);
         }
     }
-    context.console.line(table)?;
-    let mut open = answer.sets.iter().filter(|set| set.requires_open_votes);
-    open.try_for_each(|set| {
+    context.console.line(table);
+    for set in answer.sets.iter().filter(|set| set.requires_open_votes) {
         context.console.line(format_args!(
             "a vote in a tier of {} cannot be secret",
             set.name
-        ))
-    })
+        ));
+    }
+    Ok(())
 }

@@ -18,6 +18,7 @@ use serde_json::json;
 use super::{now, parse_category, tiers};
 use crate::terminal::failure::Failure;
 use crate::terminal::jwk::parse_jwk;
+use crate::terminal::options::parse_days;
 use crate::terminal::thumbprint;
 use crate::voter::policy_file;
 
@@ -153,7 +154,10 @@ fn arg(argument: &'static Argument) -> Arg {
     }
     let form = argument.form;
     let arg = arg
-        .value_parser(move |text: &str| json_of(form, text))
+        .value_parser(move |text: &str| match name {
+            "days" => parse_days(text).map(|days| days.to_string()),
+            _ => json_of(form, text),
+        })
         .value_name(match form {
             Form::List(_) => format!("{},...", name.to_uppercase()),
             _ => name.to_uppercase(),

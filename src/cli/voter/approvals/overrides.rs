@@ -35,7 +35,8 @@ pub(super) async fn record(
     KeptOverride::remove(&args.file)?;
     context
         .console
-        .line("the override is recorded; everybody in the space can read it")
+        .line("the override is recorded; everybody in the space can read it");
+    Ok(())
 }
 
 pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
@@ -51,5 +52,6 @@ pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
             &one.reason,
         ]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }

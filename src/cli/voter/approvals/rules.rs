@@ -39,9 +39,10 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
     }
     let rules = client.approval_rules().await?;
     if rules.is_empty() {
-        return context.console.note(
-            "no approval rules are set; to set one, see: aegis act set-approval-rule --help",
-        );
+        context
+            .console
+            .note("no approval rules are set; to set one, see: aegis act set-approval-rule --help");
+        return Ok(());
     }
     let mut table = TextTable::new(&[
         "RULE",
@@ -68,14 +69,12 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
             &required,
         ]);
     }
-    context.console.line(table)
+    context.console.line(table);
+    Ok(())
 }
 
 async fn show(context: &mut Context<'_>, client: &Client, rule: &Name) -> Result<(), Failure> {
     let answer = client.approval_rule(rule, None).await?;
-    if context.wants_json() {
-        return context.show_json(&answer.raw);
-    }
     let ApprovalRuleAnswer {
         rule, overriders, ..
     } = answer.value;
@@ -102,5 +101,5 @@ async fn show(context: &mut Context<'_>, client: &Client, rule: &Name) -> Result
     if let Some(ended) = rule.ended_at {
         text.push_str(&format!("\nended on {}", local(ended.timestamp())));
     }
-    context.console.line(text)
+    context.console.show_answer(&answer.raw, text)
 }

@@ -30,7 +30,8 @@ pub(crate) async fn confirm_all_touched(
         // The user may be allowed to remove an agent, but not to read approvals.
         Err(failure) => {
             let what = format!("cannot list the open approvals: {failure}");
-            return context.console.note(what);
+            context.console.note(what);
+            return Ok(());
         }
     };
     let touched = agents.iter().filter_map(|agent| {

@@ -73,7 +73,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &FindArgs) -> Result<()
                     "a dishonest node could name nodes that do not exist; name {} different nodes with --endpoint, \
                      or use --bundle after the vote",
                     liars + 1
-                ))?;
+                ));
             }
             let found = nodes.ask(&client, args.proposal, &agent).await;
             // A cluster for trials has all seats on one node.
@@ -232,10 +232,7 @@ fn show(context: &mut Context<'_>, found: &[(String, Finding)]) -> Result<(), Fa
         table.row(&[node, &text]);
         rows.push(row);
     }
-    match context.wants_json() {
-        true => context.console.json(&rows),
-        false => context.console.line(table),
-    }
+    context.console.show(&rows, table)
 }
 
 /// Fails unless at least `needed` nodes have answered, and all of them have the same ballot. It must have the code

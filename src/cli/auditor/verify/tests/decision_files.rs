@@ -131,7 +131,6 @@ fn the_changed_part_of_a_decision_file_is_named() {
             "the decision file is incomplete or malformed",
         ),
         (cut.to_owned(), "neither a certificate nor a decision file"),
-        (text(&bundle()), "to verify it, use --bundle"),
     ] {
         assert_ne!(altered, file);
         let (exit, out, err) = verify_file(altered, &[]);

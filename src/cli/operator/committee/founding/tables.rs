@@ -35,7 +35,7 @@ pub(super) async fn to_accept(
     if !alarms.any(|alarm| alarm.code == "tables_unconfirmed") {
         return Ok(None);
     }
-    context.console.note("Some seats have unconfirmed tables, so all nodes compare theirs first. --no-comparison skips this.")?;
+    context.console.note("Some seats have unconfirmed tables, so all nodes compare theirs first. --no-comparison skips this.");
     agreed(&compare(client, BEHIND_TIMEOUT).await?, &founding.seats)
 }
 

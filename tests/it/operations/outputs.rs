@@ -1,0 +1,35 @@
+//! Runs every command with `--json`, and with closed and full outputs. `outputs.sh` has a row for each command.
+
+use serde_json::json;
+
+use crate::support::{four, script, server};
+
+fn run_every_command(mode: &str) {
+    // The server plays a language model and a webhook.
+    let answer = json!({"choices": [{"message": {"content": r#"{"score": 0.99}"#}}]});
+    let server = server::serve(move |_| Some(("200 OK", "", answer.to_string())));
+    script::run(
+        "tests/it/operations/outputs.sh",
+        &[mode, &four::host(), &server],
+    );
+}
+
+#[test]
+fn every_success_prints_json() {
+    run_every_command("json");
+}
+
+#[test]
+fn a_closed_standard_output_fails_only_products() {
+    run_every_command("closed-out");
+}
+
+#[test]
+fn a_closed_standard_error_changes_nothing() {
+    run_every_command("closed-err");
+}
+
+#[test]
+fn a_full_standard_output_fails_after_the_work() {
+    run_every_command("full-out");
+}
