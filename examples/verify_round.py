@@ -446,6 +446,8 @@ class Round:
         terms, policy = self.terms, self.policy
         same = ("budget", "electorate_size", "max_rounds", "method", "options", "quorum_required")
         rules = {term: terms[term] for term in same + ("tally_version", "threshold")}
+        if self.tally_version == 13 and counted.outcome == "sealed":
+            rules["tally_version"] = "10"
         rules["policy"] = {"name": policy["name"], "version": str(policy["version"])}
         rules["power_total"] = terms["power_total_ppb"]
         rules |= verify_settings.told(self.settings, self.rules())

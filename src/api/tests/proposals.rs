@@ -142,6 +142,8 @@ async fn results_show_how_a_vote_was_decided() {
     assert_eq!(
         running,
         json!({
+            "outcome": null,
+            "requirement": {"comparison": "more_than", "share": "0.5", "of": "for_and_against"},
             "proposal_id": proposal,
             "results": {
                 "total_votes": 1, "quorum_required": 1,

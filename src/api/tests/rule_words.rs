@@ -220,6 +220,7 @@ fn hold(mut room: Room, no: ProposalNo, own: &[u128], represented: &[u128]) -> W
         room.act(CHAIR, room.last_call(no)).unwrap();
     }
     room.world.end_last_call(no);
+    room.world.certify_waiting();
     room.world
 }
 
@@ -293,10 +294,7 @@ fn every_vote_of_up_to_seven_electors_ends_as_its_ballot_says() {
             away,
         };
         let world = hold(room.again(), no, own, represented);
-        let view = query::ProposalView {
-            is_hidden: false,
-            ..world.view(no)
-        };
+        let view = world.view(no);
         let (frozen, outcome) = (
             view.record.frozen.clone().unwrap(),
             view.record.closed.as_ref().unwrap().outcome,

@@ -45,9 +45,9 @@ fn value(texts: &DecisionTexts, name: &str) -> Option<String> {
 fn common_thresholds_are_written_in_words() {
     for (method, threshold, choices, expected) in [
         ("simple_majority", "0.5", [3, 2], "more than half"),
-        ("simple_majority", "0.5", [2, 2], "half"),
-        ("super_majority", "2/3", [4, 1], "two thirds"),
-        ("super_majority", "0.667", [4, 1], "0.667"),
+        ("simple_majority", "0.5", [2, 2], "at least half"),
+        ("super_majority", "2/3", [4, 1], "at least two thirds"),
+        ("super_majority", "0.667", [4, 1], "at least 66.7 %"),
         ("unanimous", "0.9", [5, 0], "every elector must vote for it"),
     ] {
         let texts = texts(method, threshold, choices, &json!({}));

@@ -97,7 +97,7 @@ await press('Check before you open it');
 await page.getByRole('link', { name: 'You can only ask for a larger share' }).waitFor();
 await field('Share of the votes that it needs').fill('4/5');
 await check();
-assert.match(await textOf('#settings'), /It needs, at least 4\/5.*Must vote, at least 50\.1 %/);
+assert.match(await textOf('#settings'), /Threshold 4\/5.*Must vote, at least 50\.1 %/);
 await open();
 await page.getByText('It passes if at least four fifths').waitFor();
 

@@ -251,7 +251,7 @@ async fn a_club_elects_its_board() {
             "four fifths are needed",
         ],
     );
-    club.verify(&motion, &["threshold four fifths"]);
+    club.verify(&motion, &["threshold at least four fifths"]);
 
     // Without a setting, the ids break a tie as they always have.
     let chair = club.propose("--method plurality --options zoe,adam", &[]);

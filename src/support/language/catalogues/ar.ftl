@@ -2726,7 +2726,14 @@ result-everybody-who-may = يجب أن يصوّت بالموافقة كل من �
 result-approved-approvals-needed = الاعتمادات: { $approved }؛ والمطلوب: { $needed }
 result-needed = يلزم الحصول على { $share }
 result-present-voted = صوّت بالموافقة { $favour } من الحاضرين البالغ عددهم { $all }؛ { $needed }
-result-votes-needed = والعدد اللازم { $votes }
+result-votes-needed = { $votes ->
+    [zero] يلزم { $votes } صوت
+    [one] يلزم صوت واحد
+    [two] يلزم صوتان
+    [few] تلزم { $votes } أصوات
+    [many] يلزم { $votes } صوتًا
+   *[other] يلزم { $votes } صوت
+  }
 result-approved-by-arbiter = لم يحسم التصويت الأمر، فقبله المحكِّم.
 result-is-needed-share = يلزم الحصول على { $share }
 result-nobody-voted-against = لم يصوّت أحد بالموافقة أو المعارضة؛ { $needed }

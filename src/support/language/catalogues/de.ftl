@@ -2401,7 +2401,10 @@ result-everybody-who-may = alle Stimmberechtigten müssen dafür stimmen
 result-approved-approvals-needed = Zustimmungen: { $approved }; nötig: { $needed }
 result-needed = nötig sind { $share }
 result-present-voted = { $favour } von { $all } Anwesenden dafür; { $needed }
-result-votes-needed = es braucht { $votes }
+result-votes-needed = { $votes ->
+    [one] nötig ist { $votes }
+   *[other] nötig sind { $votes }
+  }
 result-approved-by-arbiter = Die Abstimmung ergab keine Entscheidung, und die Schiedsstelle hat den Antrag angenommen.
 result-is-needed-share = es braucht { $share }
 result-nobody-voted-against = niemand hat dafür oder dagegen gestimmt; { $needed }

@@ -2413,7 +2413,10 @@ result-everybody-who-may = todos los que pueden votar deben votar a favor
 result-approved-approvals-needed = aprobaciones: { $approved }; necesarias: { $needed }
 result-needed = se necesitan { $share }
 result-present-voted = { $favour } de los { $all } presentes a favor; { $needed }
-result-votes-needed = el mínimo es { $votes }
+result-votes-needed = { $votes ->
+    [one] se necesita { $votes }
+   *[other] se necesitan { $votes }
+  }
 result-approved-by-arbiter = La votación no lo decidió, y el árbitro lo aprobó.
 result-is-needed-share = se necesita { $share }
 result-nobody-voted-against = nadie votó a favor ni en contra; { $needed }

@@ -2425,7 +2425,10 @@ result-everybody-who-may = toutes les personnes qui ont le droit de vote doivent
 result-approved-approvals-needed = approbations reçues : { $approved } ; approbations requises : { $needed }
 result-needed = il faut { $share }
 result-present-voted = { $favour } voix pour sur { $all } présents ; { $needed }
-result-votes-needed = il en faut { $votes }
+result-votes-needed = { $votes ->
+    [one] { $votes } voix est nécessaire
+   *[other] { $votes } voix sont nécessaires
+  }
 result-approved-by-arbiter = Le vote n’a pas tranché, et l’arbitre a approuvé la proposition.
 result-is-needed-share = il faut { $share }
 result-nobody-voted-against = personne n’a voté pour ni contre ; { $needed }

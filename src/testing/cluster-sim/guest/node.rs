@@ -3,7 +3,6 @@
 use std::path::Path;
 use std::sync::{Arc, Mutex};
 
-use aegis_api::front::NO_FRONTS;
 use aegis_config::Config;
 use aegis_ledger::{CheckedBallot, Command, Entry};
 use aegis_node::AdmissionControl;
@@ -30,8 +29,15 @@ pub(crate) fn run(config: &Path) -> Result<()> {
     };
     core.block_on(async {
         let orders = Orders::listen(config.peers.listen.ip()).await?;
-        let mut node =
-            aegis_node::start(config, NO_FRONTS, metrics, None, edge.handle(), admitting).await?;
+        let mut node = aegis_node::start(
+            config,
+            aegis_fronts::routes,
+            metrics,
+            None,
+            edge.handle(),
+            admitting,
+        )
+        .await?;
         loop {
             let (order, reply) = tokio::select! {
                 error = node.failed() => return Err(error),

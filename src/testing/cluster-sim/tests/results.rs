@@ -118,7 +118,8 @@ impl VoteKind {
                 json!(LedgerTime(cluster.now_ms()).plus_s(3_600).rfc3339());
         }
         let answer = cluster.until("a key for a secret vote is ready", |cluster| {
-            Some(cluster.post(1, "/proposals", &document)).filter(|it| it.status != 503)
+            Some(cluster.post(1, "/proposals", &document))
+                .filter(|it| it.body["reason"] != "secret_not_ready")
         });
         answer.is(201)["proposal_id"].as_str().unwrap().to_owned()
     }
@@ -194,7 +195,7 @@ fn assert_is_shown(cluster: &mut Cluster, id: &str, kind: VoteKind, outcome: Out
     });
     assert_eq!(proposal["outcome"], outcome.as_str(), "{proposal}");
     let headlines: &[&str] = match outcome {
-        Outcome::Approved => &["Approved", "oak", "Funded", "seats"],
+        Outcome::Approved => &["Approved", "oak", "funded", "seats"],
         Outcome::Rejected => &["Rejected"],
         Outcome::NoQuorum => &["Too few voted"],
         Outcome::NoConsensus => &["Tie between"],
@@ -303,10 +304,11 @@ fn every_outcome_of_every_method_is_shown_everywhere() {
         }
         let minutes = page(cluster, "/minutes");
         let listed = cluster.cli_ok("proposals --limit 50");
-        for (id, ..) in &votes {
+        for (id, kind, _) in &votes {
+            let has_count =
+                course != NeverOpened && (course != Cancelled || kind.results == "always");
             assert!(
-                listed.contains(id)
-                    && (course == NeverOpened || minutes.contains(&format!("href=\"/{id}\""))),
+                listed.contains(id) && (!has_count || minutes.contains(&format!("href=\"/{id}\""))),
                 "{id}"
             );
         }

@@ -48,7 +48,8 @@ fn a_decision_file_is_explained_in_words() {
           decision  approved\n  \
           votes     3 for, 0 against, 0 abstained\n  \
           voted     4 of 5 electors, 1 not counted because of evidence against them; the quorum is 2\n  \
-          threshold 0.501\n  \
+          threshold at least 50.1 %\n            \
+                    only the bundle shows whether the policy counts ties, abstentions or later rounds otherwise\n  \
           policy    standard, version 1\n  \
           closed    2027-01-15T08:01:00.000Z\n  \
           final     after 2027-01-18T08:01:00.000Z\n  \
