@@ -16,7 +16,7 @@ REST = """
 COMPUTING = """
     authority:: canaries:: deleted_ballots:: duties:: false_entries:: false_times:: foundings:: histories::
     judges:: key::tests:: layouts:: liars:: replica:: rule_words:: secret_simulation:: seeds::
-    twins:: types:: watermarks::
+    results::every_outcome twins:: types:: watermarks::
 """
 
 BOTH_CLIENTS = """

@@ -721,4 +721,14 @@ mod tests {
         );
         assert_eq!(parse_electorate("{").unwrap_err().exit(), Exit::Usage);
     }
+
+    #[test]
+    fn the_content_keeps_every_digit() {
+        let content = r#"{"share":9.42e-24,"wei":25000000000000000001}"#;
+        let flags = Flags {
+            content: Some(content.into()),
+            ..flags()
+        };
+        assert!(flags.document().unwrap().contains(content));
+    }
 }

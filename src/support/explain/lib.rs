@@ -18,6 +18,7 @@ mod election;
 mod labels;
 pub mod meeting;
 mod option_count;
+mod percent;
 mod refusal;
 mod requirement;
 pub mod results;

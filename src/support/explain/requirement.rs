@@ -3,7 +3,7 @@
 use aegis_language::{Text, ToText as _, t};
 use aegis_ledger::{LeadRule, Policy, Ppb, Ratio, Requirement, ShareBase, ShareComparison};
 
-use crate::results::exact_percent;
+use crate::percent::exact_percent;
 
 /// Writes "at least" or "more than", and a share. The next number after a common share stands for more than that share.
 pub(crate) fn share_text(comparison: ShareComparison, share: Ratio) -> Text {

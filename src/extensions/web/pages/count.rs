@@ -18,7 +18,6 @@ use aegis_ledger::count::OptionNo;
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::outcome::Headline;
 use crate::api::{Api, ApiError, read, read_if_visible, visible_items};
 use crate::chart::FlowChart;
 
@@ -261,41 +260,15 @@ impl CountView {
         Ok(view)
     }
 
-    /// Reads a count for a page with many votes, on which one that cannot be read must not hide the others. Returns `None` if
-    /// voting never opened.
-    pub(super) async fn read_among_many(
-        api: &dyn Api,
-        proposal: &Proposal,
-    ) -> Result<Option<(Headline, Self)>, ApiError> {
-        let read = async {
-            let Some(count) = VoteCount::read(api, proposal).await? else {
-                return Ok(None);
-            };
-            let view = Self::read(api, proposal, &count).await?;
-            Ok(Some((Headline::new(proposal, Some(&count)), view)))
-        };
-        Ok(unless_unreadable(read.await)?.unwrap_or_else(|| {
-            let sentences = vec![t!("count-unreadable")];
-            Some((
-                Headline::new(proposal, None),
-                Self {
-                    sentences,
-                    ..Self::default()
-                },
-            ))
-        }))
+    pub(super) fn unreadable() -> Self {
+        Self {
+            sentences: vec![t!("count-unreadable")],
+            ..Self::default()
+        }
     }
 
     pub(super) const fn has_table(&self) -> bool {
         self.table.is_some()
-    }
-}
-
-/// Returns `None` after an internal error, which the node has logged. Other errors pass, or concern the whole page.
-pub(super) fn unless_unreadable<T>(read: Result<T, ApiError>) -> Result<Option<T>, ApiError> {
-    match read {
-        Err(error) if error.status == 500 => Ok(None),
-        read => read.map(Some),
     }
 }
 

@@ -14,7 +14,7 @@ use jiff::{Timestamp, ToSpan as _};
 use super::count::CountView;
 use super::decisions::listed_space;
 use super::markdown::Description;
-use super::outcome::Headline;
+use super::outcome::{Headline, minuted_result};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
@@ -188,7 +188,7 @@ pub(super) async fn page(
     let names = Names::read(api, decided.iter().map(|proposal| &proposal.author)).await?;
     let mut items = Vec::new();
     for proposal in decided {
-        let Some((headline, count)) = CountView::read_among_many(api, &proposal).await? else {
+        let Some((headline, count)) = minuted_result(api, &proposal).await? else {
             continue;
         };
         items.push(MinutesItem {

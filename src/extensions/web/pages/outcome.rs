@@ -9,7 +9,7 @@ use aegis_ledger::{Outcome, ProposalType, Status};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
-use super::count::{VoteCount, unless_unreadable};
+use super::count::{CountView, VoteCount};
 use crate::api::{Api, ApiError};
 use crate::moment::Moment;
 
@@ -137,6 +137,31 @@ impl Headline {
     /// Returns the sentences that give the reason for the outcome.
     pub(super) fn into_reason(self) -> Text {
         Text::paragraph(self.why)
+    }
+}
+
+/// Reads a result for the minutes, in which one that cannot be read must not hide the others. Returns `None` if voting never
+/// opened.
+pub(super) async fn minuted_result(
+    api: &dyn Api,
+    proposal: &Proposal,
+) -> Result<Option<(Headline, CountView)>, ApiError> {
+    let read = async {
+        let Some(count) = VoteCount::read(api, proposal).await? else {
+            return Ok(None);
+        };
+        let view = CountView::read(api, proposal, &count).await?;
+        Ok(Some((Headline::new(proposal, Some(&count)), view)))
+    };
+    let unreadable = || Some((Headline::new(proposal, None), CountView::unreadable()));
+    Ok(unless_unreadable(read.await)?.unwrap_or_else(unreadable))
+}
+
+/// Returns `None` after an internal error, which the node has logged. Other errors are temporary, or concern the whole page.
+fn unless_unreadable<T>(read: Result<T, ApiError>) -> Result<Option<T>, ApiError> {
+    match read {
+        Err(error) if error.status == 500 => Ok(None),
+        read => read.map(Some),
     }
 }
 

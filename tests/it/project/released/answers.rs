@@ -119,6 +119,15 @@ pub const TIME: &[AllowedChange] = &[
     ),
 ];
 
+/// Version 0.5.0 counted abstentions in a majority of those present, but said that it did not.
+pub const CORRECTED: &[AllowedChange] = &[(
+    AllowedDifference::To(|now| now == true),
+    &[
+        "proposals/prop_44/results/abstain_in_threshold",
+        "proposals/prop_45/results/abstain_in_threshold",
+    ],
+)];
+
 /// The fields that a restore changes as well. The restored cluster has a new incarnation, and one member at first.
 /// The waiting time of the deciders' new keys begins again.
 pub const RESTORE: &[AllowedChange] = &[(

@@ -131,6 +131,7 @@ impl ReleasedCluster {
         })
         .await;
         let mut lost = Vec::new();
+        let changes = &[changes, &[answers::CORRECTED]].concat();
         let answers = release.answers();
         assert!(answers.len() > 100, "{}", answers.len());
         for (path, then) in answers {

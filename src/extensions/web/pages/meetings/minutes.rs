@@ -19,7 +19,7 @@ use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::pages::count::CountView;
-use crate::pages::outcome::ProposalRow;
+use crate::pages::outcome::{ProposalRow, minuted_result};
 use crate::pages::signed_form::refusal;
 use crate::people::Names;
 use crate::request::BrowserRequest;
@@ -115,7 +115,7 @@ async fn minuted(
     id: &str,
 ) -> Result<MinutedVote, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
-    let count = CountView::read_among_many(api, &proposal)
+    let count = minuted_result(api, &proposal)
         .await?
         .filter(|_| !proposal.state.hidden);
     let count = count.map(|(headline, count)| (headline.into_reason(), count));
