@@ -729,6 +729,11 @@ mod tests {
             content: Some(content.into()),
             ..flags()
         };
-        assert!(flags.document().unwrap().contains(content));
+        assert!(
+            flags
+                .document(&ElectionFlags::default(), DraftSettings::default())
+                .unwrap()
+                .contains(content)
+        );
     }
 }
