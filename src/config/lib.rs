@@ -308,7 +308,7 @@ impl Default for RaftConfig {
         Self {
             heartbeat_ms: 100,
             election_timeout_ms_min: 300,
-            election_timeout_ms_max: 600,
+            election_timeout_ms_max: 850,
             replication_timeout_ms: 2_000,
             snapshot_every: 10_000,
             log_kept: 10_000,

@@ -3,6 +3,7 @@
 
 use std::future::poll_fn;
 use std::pin::Pin;
+use std::sync::Arc;
 use std::task::{Context, Poll, ready};
 
 use bytes::{Buf, BufMut, Bytes, BytesMut};
@@ -11,6 +12,7 @@ use h2::{RecvStream, SendStream};
 use thiserror::Error;
 use tracing::debug;
 
+use crate::pacing::Pacer;
 use crate::wire::{LENGTH_BYTES, Outgoing, WIRE_VERSION};
 use crate::{PeerRefusal, RefusalCode};
 
@@ -233,8 +235,8 @@ impl Stream for FrameReader {
     }
 }
 
-/// Messages up to this size share a frame with other messages.
-const GATHERED_MESSAGE_BYTES_MAX: usize = 4 << 10;
+/// Messages up to this size share a frame in a stream, and are not paced in a call.
+const SMALL_BYTES_MAX: usize = 4 << 10;
 
 /// A frame of small messages is sent when it has reached this size.
 const BATCH_BYTES: usize = 16 << 10;
@@ -244,6 +246,7 @@ const BATCH_BYTES: usize = 16 << 10;
 /// then closes the connection).
 pub(crate) struct FrameWriter {
     sender: SendStream<Outgoing>,
+    pacer: Arc<Pacer>,
     bytes_max: usize,
 }
 
@@ -251,10 +254,15 @@ impl FrameWriter {
     /// Creates a writer for a stream whose header fields were sent, and sends the version.
     pub(crate) fn start(
         mut sender: SendStream<Outgoing>,
+        pacer: Arc<Pacer>,
         bytes_max: usize,
     ) -> Result<Self, h2::Error> {
         sender.send_data(Outgoing::stream_version(), false)?;
-        Ok(Self { sender, bytes_max })
+        Ok(Self {
+            sender,
+            pacer,
+            bytes_max,
+        })
     }
 
     /// Sends `messages` until they end or fail, or until the peer closes the stream. Reports the size of each message
@@ -322,9 +330,16 @@ impl FrameWriter {
 
     /// Sends a large message directly, and collects small ones until they fill a frame.
     async fn add(&mut self, batch: &mut BytesMut, message: Bytes) -> Result<(), PeerLeft> {
-        if message.len() > GATHERED_MESSAGE_BYTES_MAX {
+        if message.len() > SMALL_BYTES_MAX {
             self.flush(batch).await?;
-            return send_message(&mut self.sender, Outgoing::frame(message), false).await;
+            return send_message(
+                &mut self.sender,
+                &self.pacer,
+                Outgoing::frame(message),
+                false,
+                drop,
+            )
+            .await;
         }
         batch.put(Outgoing::frame(message));
         if batch.len() >= BATCH_BYTES {
@@ -335,7 +350,7 @@ impl FrameWriter {
 
     async fn flush(&mut self, batch: &mut BytesMut) -> Result<(), PeerLeft> {
         let gathered = Outgoing::gathered(batch.split().freeze());
-        send_message(&mut self.sender, gathered, false).await
+        send_message(&mut self.sender, &self.pacer, gathered, false, drop).await
     }
 
     /// Ends the stream normally.
@@ -365,13 +380,18 @@ enum WriterEvent {
     Left,
 }
 
-/// Sends a message in pieces, as the peer's flow-control windows allow. If `end` is set, the stream ends after this
-/// message.
+/// Sends a message in pieces, as the link and the peer's flow-control windows allow. If `end` is set, the stream ends
+/// after this message.
 pub(crate) async fn send_message(
     sender: &mut SendStream<Outgoing>,
+    pacer: &Pacer,
     mut message: Outgoing,
     end: bool,
+    advanced: impl Fn(usize),
 ) -> Result<(), PeerLeft> {
+    if end && message.remaining() <= SMALL_BYTES_MAX {
+        return sender.send_data(message, true).map_err(|_| PeerLeft);
+    }
     while message.has_remaining() {
         sender.reserve_capacity(message.remaining());
         while sender.capacity() == 0 {
@@ -380,9 +400,12 @@ pub(crate) async fn send_message(
                 Some(Err(_)) | None => return Err(PeerLeft),
             }
         }
-        let piece = message.split_to(sender.capacity());
-        let last = end && !message.has_remaining();
-        sender.send_data(piece, last).map_err(|_| PeerLeft)?;
+        let sent = pacer.pace(|room| {
+            let piece = message.split_to(sender.capacity().min(room.max(SMALL_BYTES_MAX)));
+            let (bytes, is_last) = (piece.remaining(), end && !message.has_remaining());
+            sender.send_data(piece, is_last).ok().map(|()| bytes)
+        });
+        advanced(sent.await.ok_or(PeerLeft)?);
     }
     Ok(())
 }

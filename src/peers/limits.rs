@@ -67,9 +67,9 @@ pub struct TransportLimits {
     pub connect_timeout: Duration,
     /// The timeout for TLS, HTTP/2 and the greeting together.
     pub handshake_timeout: Duration,
-    /// The timeout for receiving the message of a call after its header fields.
+    /// The longest pause in the message of a call.
     pub body_timeout: Duration,
-    /// How often each side sends a ping.
+    /// The longest time between two pings of each side.
     pub keep_alive_interval: Duration,
     /// How long a node waits for the answer to a ping before it closes the connection.
     pub keep_alive_timeout: Duration,

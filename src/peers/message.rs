@@ -2,10 +2,9 @@
 
 use std::error::Error;
 use std::fmt;
-use std::time::Duration;
 
 use bytes::{Buf, Bytes, BytesMut};
-use h2::{Ping, PingPong, RecvStream};
+use h2::RecvStream;
 use http::header::CONTENT_LENGTH;
 use http::{HeaderMap, HeaderValue};
 use thiserror::Error;
@@ -50,10 +49,12 @@ pub(crate) fn content_length(bytes: usize) -> HeaderValue {
 pub(crate) async fn read_message(
     body: &mut RecvStream,
     bytes: usize,
+    advanced: impl Fn(usize),
 ) -> Result<Bytes, BodyReadError> {
     let mut collected = BytesMut::new();
     while let Some(chunk) = body.data().await {
         let chunk = chunk.map_err(BodyReadError::Broken)?;
+        advanced(chunk.len());
         body.flow_control()
             .release_capacity(chunk.len())
             .map_err(BodyReadError::Broken)?;
@@ -83,19 +84,6 @@ pub(crate) fn version_of(fields: &HeaderMap) -> u8 {
         .get(VERSION_FIELD)
         .and_then(|value| value.to_str().ok()?.parse().ok())
         .unwrap_or(0)
-}
-
-/// Sends a ping every `interval`. Returns when the other side has not answered a ping within `timeout`.
-pub(crate) async fn keep_alive(mut pings: PingPong, interval: Duration, timeout: Duration) {
-    loop {
-        tokio::time::sleep(interval).await;
-        match tokio::time::timeout(timeout, pings.ping(Ping::opaque())).await {
-            Ok(Ok(_)) => {}
-            // The connection is broken. The task that drives it reports the reason, so this function must not return.
-            Ok(Err(_)) => std::future::pending().await,
-            Err(_) => return,
-        }
-    }
 }
 
 /// Formats an error with all its causes, for a field in the log.

@@ -39,6 +39,7 @@ mod addresses;
 mod admission;
 mod apply;
 mod clock;
+mod election_pause;
 mod leader_access;
 mod leadership;
 mod log;

@@ -27,6 +27,7 @@ use crate::apply::state::{Core, MachineReader, StateMachine};
 use crate::clock::Clock;
 use crate::clock::check::{ClockError, ClockOffsets};
 use crate::clock::watch::{ClockWatch, others};
+use crate::election_pause::ElectionPause;
 use crate::leader_access::{LeaderAccess, RaftLeadership};
 use crate::leadership::chores::LeaderChores;
 use crate::leadership::failover::Failover;
@@ -188,11 +189,14 @@ impl RaftNode {
             submitter: submitter.clone(),
             offsets: Arc::clone(&offsets),
             replication_timeout: settings.replication_timeout,
+            lease: settings.election_timeout_max,
             urgent: urgent.clone(),
             roster: Arc::clone(&roster),
         };
         let unfinished = UnfinishedWrites::default();
+        let election_pause = ElectionPause::default();
         let log = LogStore {
+            election_pause: election_pause.clone(),
             unfinished: unfinished.clone(),
             store: store.clone(),
             observer: Arc::clone(&observer),
@@ -221,6 +225,7 @@ impl RaftNode {
         let (publish_backlog, backlog) = watch::channel(Backlog::default());
         let (commit, confirmed_commit) = watch::channel(None);
         let leader_check = LeaderCheck {
+            lease: settings.election_timeout_max,
             commit,
             leader_access: leader_access.clone(),
             barriers: barriers.clone(),
@@ -237,6 +242,8 @@ impl RaftNode {
             Arc::clone(&offsets),
             Arc::clone(&admission),
             settings.clone(),
+            election_pause.clone(),
+            peers.clone(),
         );
         let screening = Screening {
             id: id.get(),
@@ -259,7 +266,6 @@ impl RaftNode {
             core: core.clone(),
             clock: Arc::clone(&clock),
             screening: screening.clone(),
-            vote_patience: settings.election_timeout_min / 3,
             leadership: leadership.clone(),
             applied: applied.clone(),
             submitter: submitter.clone(),
@@ -286,6 +292,9 @@ impl RaftNode {
             settings.clock_tolerance,
         );
         tasks.spawn(proposer.run(stop.clone()));
+        let elector = core.clone();
+        let allow = move |is_allowed| elector.runtime_config().elect(is_allowed);
+        tasks.spawn(election_pause.run(allow, stop.clone()));
         tasks.spawn(rounds.run(stop.clone()));
         tasks.spawn(leader_check.run(stop.clone()));
         tasks.spawn(failover.run(stop.clone()));

@@ -20,7 +20,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::apply::state::Core;
 use crate::leader_access::LeaderAccess;
-use crate::retry::{RetryPause, attempt_timeout};
+use crate::retry::RetryPause;
 use crate::status::Leaderless;
 use crate::types::{RawId, node_id};
 use crate::wire::{self, BARRIER, Barrier, BarrierAnswer};
@@ -140,13 +140,7 @@ enum BarrierRound {
 
 impl RoundContext {
     async fn round(mut self, leader: RawId, deadline: Instant) -> BarrierRound {
-        let mut leadership = self.leader_access.leadership.clone();
-        let replaced = leadership.wait_for(|now| now.leader != Some(leader));
-        let index = tokio::select! {
-            index = confirm(&self.leader_access, leader, deadline) => index,
-            _ = replaced => None,
-        };
-        let Some(index) = index else {
+        let Some(index) = confirm(&self.leader_access, leader, deadline).await else {
             return BarrierRound::Failed;
         };
         let reflects = |applied: &Option<u64>| *applied >= Some(index);
@@ -165,12 +159,21 @@ impl RoundContext {
 
 /// Returns the index that a read must wait for, if `leader` still leads.
 async fn confirm(leader_access: &LeaderAccess, leader: RawId, deadline: Instant) -> Option<u64> {
+    let mut leadership = leader_access.leadership.clone();
+    let replaced = leadership.wait_for(|now| now.leader != Some(leader));
+    tokio::select! {
+        index = ask_leader(leader_access, leader, deadline) => index,
+        _ = replaced => None,
+    }
+}
+
+async fn ask_leader(leader_access: &LeaderAccess, leader: RawId, deadline: Instant) -> Option<u64> {
     if leader == leader_access.id {
         return timeout_at(deadline, read_index(&leader_access.core))
             .await
             .ok()?;
     }
-    let within = attempt_timeout(deadline);
+    let within = deadline.saturating_duration_since(Instant::now());
     let answer = leader_access
         .peers
         .call(node_id(leader), BARRIER, wire::encode(&Barrier::V1), within)

@@ -1,4 +1,4 @@
-//! Timeouts and pauses for repeated requests to the leader.
+//! Pauses between repeated requests to the leader.
 
 use std::time::Duration;
 
@@ -8,16 +8,6 @@ use tokio::time::Instant;
 const PAUSE_FIRST: Duration = Duration::from_millis(2);
 /// The longest pause.
 const PAUSE_MAX: Duration = Duration::from_millis(64);
-
-/// The shortest timeout of an attempt.
-const ATTEMPT_MIN: Duration = Duration::from_millis(100);
-
-/// Returns the timeout of one attempt at a request with this deadline: half of the remaining time. So a lost request is
-/// repeated in time, but a slow leader does not get the same request again and again.
-pub(crate) fn attempt_timeout(deadline: Instant) -> Duration {
-    let left = deadline.saturating_duration_since(Instant::now());
-    (left / 2).max(ATTEMPT_MIN).min(left)
-}
 
 /// Pauses the attempts after one of them found no leader that accepts requests. The pause ends when another leader is
 /// known, or after a short time that grows with each failure. This time limit is needed because some problems end
@@ -89,16 +79,6 @@ mod tests {
         retry.reset();
         retry.close(now);
         assert_eq!(retry.closed_until().unwrap() - now, PAUSE_FIRST);
-    }
-
-    #[tokio::test(start_paused = true)]
-    async fn the_timeout_of_an_attempt_is_half_of_the_remaining_time() {
-        let now = Instant::now();
-        let after = |millis| attempt_timeout(now + Duration::from_millis(millis)).as_millis();
-        assert_eq!(
-            [after(5_000), after(300), after(150), after(60), after(0)],
-            [2_500, 150, 100, 60, 0]
-        );
     }
 
     #[test]

@@ -1,7 +1,6 @@
 //! The server side of the Raft protocol: handles the requests of other nodes.
 
 use std::sync::{Arc, Mutex, PoisonError};
-use std::time::Duration;
 
 use aegis_peers::{
     FrameStream, Peer, PeerMethod, PeerRefusal, PeerService, RefusalCode, StreamError,
@@ -10,9 +9,7 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use futures::{FutureExt, StreamExt, future, stream};
 use openraft::errors::Fatal;
-use openraft::raft::{
-    StreamAppendError, StreamAppendResult, TransferLeaderError, TransferLeaderRequest, VoteRequest,
-};
+use openraft::raft::{AppendError, TransferLeaderError, TransferLeaderRequest, VoteRequest};
 use tokio::sync::watch;
 use tokio::time::timeout;
 
@@ -28,7 +25,7 @@ use crate::protocol::screening::{Rejection, Screening};
 use crate::protocol::snapshot_transfer::TransferReceiver;
 use crate::reads::read_index;
 use crate::submit::{MAJORITY_TIMEOUT, RaftSubmitError, SubmitOutcome, Submitter};
-use crate::types::{RaftVote, RawId, Types};
+use crate::types::{AppendOutcome, RaftVote, RawId, Types};
 use crate::wire::{self, AppendAnswer, AppendResult, Blob, Forward, ForwardAnswer};
 
 /// Handles requests to the methods in [`wire::METHODS`].
@@ -38,8 +35,6 @@ pub(crate) struct Handlers {
     pub(crate) core: Core,
     pub(crate) clock: Arc<dyn Clock>,
     pub(crate) screening: Screening,
-    /// The timeout of questions to other members while a candidate waits for this node's vote.
-    pub(crate) vote_patience: Duration,
     pub(crate) leadership: watch::Receiver<RaftLeadership>,
     pub(crate) applied: watch::Receiver<Option<u64>>,
     pub(crate) submitter: Submitter,
@@ -125,18 +120,12 @@ impl Handlers {
             Err(rejection) => return self.reject(rejection),
         };
 
-        let previous = request.prev_log_id;
-        let last = request
-            .entries
-            .last()
-            .map(|entry| entry.log_id)
-            .or(previous);
         let response = self
             .core
             .append_entries(request)
             .await
             .map_err(PeerRefusal::unavailable)?;
-        Ok(self.answer(append_result(response.into_stream_result(previous, last))))
+        Ok(self.answer(append_result(response)))
     }
 
     /// Passes a stream of appends to the core, and returns the stream of answers. The stream ends after the first
@@ -180,9 +169,13 @@ impl Handlers {
             transfer,
         } = wire::decode(&body).map_err(|error| error.to_refusal())?;
         let mut request = VoteRequest::new(RaftVote::from(vote), last.map(Into::into));
-        request.leadership_transfer = transfer;
+        if transfer {
+            // The message does not name the leader that has handed over.
+            let leader = self.core.with_raft_state(|state| *state.vote_ref()).await;
+            request.leadership_transfer_from = Some(leader.map_err(PeerRefusal::unavailable)?);
+        }
         self.screening
-            .check_leader(from.node_id, &request.vote, self.vote_patience)
+            .check_leader(from.node_id, &request.vote)
             .await?;
         let answer = if is_pre_vote && transfer {
             self.failover.pre_vote(&request).await.map_err(Into::into)
@@ -203,9 +196,7 @@ impl Handlers {
         let wire::Transfer::V1 { leader, to, last } =
             wire::decode(&body).map_err(|error| error.to_refusal())?;
         let leader = RaftVote::from(leader);
-        self.screening
-            .check_leader(from.node_id, &leader, self.vote_patience)
-            .await?;
+        self.screening.check_leader(from.node_id, &leader).await?;
         let request = TransferLeaderRequest::new(leader, to, last.map(Into::into));
         let result = match self
             .core
@@ -314,10 +305,10 @@ impl Handlers {
     }
 }
 
-fn append_result(result: StreamAppendResult<Types>) -> AppendResult {
+fn append_result(result: AppendOutcome) -> AppendResult {
     match result {
         Ok(matching) => AppendResult::Matches(matching.map(Into::into)),
-        Err(StreamAppendError::Conflict(at)) => AppendResult::Conflicts(at.into()),
-        Err(StreamAppendError::HigherVote(vote)) => AppendResult::Outvoted(vote.into()),
+        Err(AppendError::Conflict { log_id, hint: _ }) => AppendResult::Conflicts(log_id.into()),
+        Err(AppendError::HigherVote(vote)) => AppendResult::Outvoted(vote.into()),
     }
 }

@@ -1,4 +1,4 @@
-//! The settings of a Raft node, with defaults for a cluster of three on one continent.
+//! The settings of a Raft node.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -14,9 +14,9 @@ pub struct RaftSettings {
     pub election_timeout_min: Duration,
     /// The longest time without a leader after which a follower starts an election. For the same time after a
     /// heartbeat, followers vote for no other node (the leader's lease). So a silent leader is replaced after this time
-    /// plus a random time between the two limits. Default: 600 ms.
+    /// plus a random time between the two limits. Two round trips and a heartbeat must fit into it. Default: 850 ms.
     pub election_timeout_max: Duration,
-    /// A replication stream without an answer for this time is closed and opened again. It must be longer than the
+    /// A replication stream that does not advance for this time is closed and opened again. It must be longer than the
     /// slowest disk sync of a follower. Default: 2 s.
     pub replication_timeout: Duration,
     /// A snapshot is taken, and the log is purged, after this many entries since the last snapshot. Default: 10,000.
@@ -48,7 +48,7 @@ impl Default for RaftSettings {
         Self {
             heartbeat_interval: Duration::from_millis(100),
             election_timeout_min: Duration::from_millis(300),
-            election_timeout_max: Duration::from_millis(600),
+            election_timeout_max: Duration::from_millis(850),
             replication_timeout: Duration::from_secs(2),
             snapshot_every: 10_000,
             log_kept: 10_000,
@@ -151,7 +151,7 @@ impl RaftSettings {
             // A restarted leader must win an election before it leads again. Without this, it could serve an old state
             // without noticing.
             enable_leader_restore: Some(false),
-            backoff: RECONNECT_BACKOFF.to_owned(),
+            backoff: Some(RECONNECT_BACKOFF.to_owned()),
             ..Config::default()
         };
         let config = config
@@ -218,11 +218,11 @@ mod tests {
                 config.election_timeout_min,
                 config.election_timeout_max
             ),
-            (100, 300, 600)
+            (100, 300, 850)
         );
         assert_eq!(config.enable_pre_vote, Some(true));
         assert_eq!(config.enable_leader_restore, Some(false));
-        assert_eq!(config.quorum_loss_probe_interval, Some(1_200));
+        assert_eq!(config.quorum_loss_probe_interval, Some(1_700));
     }
 
     #[test]

@@ -137,6 +137,7 @@ impl StoreBuilder<Types, LogStore, Receiving, TempDir> for Builder {
             store,
             observer,
             unfinished: Default::default(),
+            election_pause: Default::default(),
         };
         Ok((dir, log, machine))
     }

@@ -48,12 +48,12 @@ pub(crate) type LeaderId = leader_id_std::LeaderId<u64, RawId>;
 pub(crate) type CommittedLeaderId = leader_id_std::CommittedLeaderId<u64>;
 pub(crate) type LogId = openraft::LogId<CommittedLeaderId>;
 pub(crate) type RaftVote = openraft::impls::Vote<LeaderId>;
-pub(crate) type Payload = openraft::EntryPayload<RaftCommand, RawId, MemberAddresses>;
+pub(crate) type Payload = openraft::EntryPayload<RaftCommand, RaftMembership>;
 pub(crate) type RaftEntry = openraft::Entry<CommittedLeaderId, Payload>;
 pub(crate) type RaftMembership = openraft::Membership<RawId, MemberAddresses>;
-pub(crate) type StoredMembership =
-    openraft::StoredMembership<CommittedLeaderId, RawId, MemberAddresses>;
+pub(crate) type StoredMembership = openraft::StoredMembership<CommittedLeaderId, RaftMembership>;
 pub(crate) type Metrics = openraft::RaftMetrics<Types>;
+pub(crate) type AppendOutcome = openraft::raft::AppendResult<Types>;
 
 /// Creates a log id from its two numbers.
 pub(crate) fn log_id(term: u64, index: u64) -> LogId {

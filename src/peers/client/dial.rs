@@ -17,10 +17,9 @@ use tokio_util::task::AbortOnDropHandle;
 
 use super::{LinkError, PeerAddress};
 use crate::limits::SEND_BUFFER_BYTES;
-use crate::message::{
-    BodyReadError, content_length, keep_alive, message_bytes, read_message, version_of,
-};
+use crate::message::{BodyReadError, content_length, message_bytes, read_message, version_of};
 use crate::method::HELLO_PATH;
+use crate::pacing::Pacer;
 use crate::trust::TrustLoss;
 use crate::wire::{HELLO_BYTES, Hello, Outgoing, WIRE_VERSION};
 use crate::{Endpoint, IdentityError, NodeId, PeerRefusal, RefusalCode, TransportLimits};
@@ -32,6 +31,7 @@ const AUTHORITY: &str = "aegis";
 /// A connection whose greeting was accepted on both sides.
 pub(super) struct Connection {
     pub(super) requests: SendRequest<Outgoing>,
+    pub(super) pacer: Arc<Pacer>,
     /// The task that drives the connection. It returns the reason why the connection ended.
     pub(super) driver: AbortOnDropHandle<LinkError>,
 }
@@ -114,10 +114,8 @@ async fn handshake(
     let pings = http
         .ping_pong()
         .expect("the ping handle is taken only once");
-    let (interval, silence) = (
-        endpoint.limits.keep_alive_interval,
-        endpoint.limits.keep_alive_timeout,
-    );
+    let pacer = Arc::new(Pacer::default());
+    let (pinger, limits) = (Arc::clone(&pacer), endpoint.limits);
     // The driver watches the certificate itself, since it goes on when its link has moved to another connection.
     let driver = AbortOnDropHandle::new(tokio::spawn(async move {
         tokio::select! {
@@ -127,7 +125,7 @@ async fn handshake(
                 Ok(()) => LinkError::Closed,
                 Err(source) => LinkError::Lost { source: source.into() },
             },
-            () = keep_alive(pings, interval, silence) => LinkError::Silent { after: silence },
+            () = pinger.keep_alive(pings, &limits) => LinkError::Silent { after: limits.keep_alive_timeout },
         }
     }));
     let theirs = greet(endpoint, requests.clone()).await?;
@@ -143,7 +141,11 @@ async fn handshake(
         .pin_store(node, theirs.store_id)
         .await
         .map_err(LinkError::Store)?;
-    Ok(Connection { requests, driver })
+    Ok(Connection {
+        requests,
+        pacer,
+        driver,
+    })
 }
 
 async fn secure(
@@ -210,7 +212,7 @@ async fn greet(endpoint: &Endpoint, requests: SendRequest<Outgoing>) -> Result<H
             _ => LinkError::Refused(refusal),
         });
     }
-    let answer = match read_answer(response, HELLO_BYTES - 1).await {
+    let answer = match read_answer(response, HELLO_BYTES - 1, drop).await {
         Ok(answer) => answer,
         Err(BodyReadError::Version { ours, theirs }) => {
             return Err(LinkError::Version { ours, theirs });
@@ -268,7 +270,8 @@ pub(super) fn refused(response: &Response<RecvStream>) -> Option<PeerRefusal> {
 pub(super) async fn read_answer(
     response: Response<RecvStream>,
     bytes_max: usize,
+    advanced: impl Fn(usize),
 ) -> Result<bytes::Bytes, BodyReadError> {
     let bytes = message_bytes(response.headers(), bytes_max)?;
-    read_message(&mut response.into_body(), bytes).await
+    read_message(&mut response.into_body(), bytes, advanced).await
 }

@@ -12,15 +12,15 @@ use h2::{Reason, RecvStream};
 use http::Response;
 use tokio::runtime::Handle;
 use tokio::sync::{OwnedSemaphorePermit, oneshot};
-use tokio::time::{Instant, timeout};
 use tokio_util::task::AbortOnDropHandle;
 use tracing::debug;
 
 use super::dial::{read_answer, refused, request};
 use super::link::{self, Link, OpenedRequest};
 use super::{CallMessage, LinkError, PeerError};
-use crate::frames::{FrameReader, FrameWriter};
+use crate::frames::{FrameReader, FrameWriter, send_message};
 use crate::message::{BodyReadError, version_of};
+use crate::silence::SilenceTimeout;
 use crate::wire::{Outgoing, WIRE_VERSION};
 use crate::{Endpoint, FrameStream, NodeId, PeerMethod, RefusalCode, StreamError};
 
@@ -32,7 +32,7 @@ pub(super) struct Exchange {
     pub(super) node: NodeId,
     pub(super) method: PeerMethod,
     pub(super) timeout: Duration,
-    pub(super) started: Instant,
+    pub(super) silence: SilenceTimeout,
 }
 
 impl Exchange {
@@ -43,18 +43,22 @@ impl Exchange {
             return Err(self.too_large(CallMessage::Request, bytes, bytes_max));
         }
         let _admitted = self.admit_call(bytes).await?;
-        let (response, mut sender) = self.open(Some(bytes)).await?;
+        let (response, mut sender, pacer) = self.open(Some(bytes)).await?;
         let answered = async {
-            sender
-                .send_data(Outgoing::message(body), true)
-                .map_err(|error| self.broken(error))?;
-            self.sent(bytes);
+            let advanced = |bytes| self.silence.advance(bytes);
+            let sent = send_message(&mut sender, &pacer, Outgoing::message(body), true, advanced);
+            // After a failure, the response has the reason.
+            if sent.await.is_ok() {
+                self.sent(bytes);
+            }
             let response = response.await.map_err(|error| self.broken(error))?;
             self.check(&response)?;
-            let answer = read_answer(response, self.method.response_bytes_max()).await;
+            let answer = read_answer(response, self.method.response_bytes_max(), advanced).await;
             answer.map_err(|error| self.unreadable(error))
         };
-        let answer = timeout(self.left(), answered)
+        let answer = self
+            .silence
+            .limit(answered)
             .await
             .map_err(|_| self.timed_out())??;
         self.received(answer.len());
@@ -66,9 +70,9 @@ impl Exchange {
         input: impl Stream<Item = Bytes> + Send + 'static,
     ) -> Result<FrameStream, PeerError> {
         let admitted = self.admit_stream().await?;
-        let (response, sender) = self.open(None).await?;
+        let (response, sender, pacer) = self.open(None).await?;
         let (failed, failure) = oneshot::channel();
-        let writer = FrameWriter::start(sender, self.method.request_bytes_max())
+        let writer = FrameWriter::start(sender, pacer, self.method.request_bytes_max())
             .map_err(|error| self.broken(error))?;
         let sent = {
             let (endpoint, node, lane) =
@@ -98,7 +102,9 @@ impl Exchange {
                 Err(error) => Err(self.lost(error)),
             }
         };
-        let reader = timeout(self.left(), opened)
+        let reader = self
+            .silence
+            .limit(opened)
             .await
             .map_err(|_| self.timed_out())??;
         Ok(Box::pin(Answers {
@@ -117,11 +123,15 @@ impl Exchange {
     ) -> Result<(OwnedSemaphorePermit, OwnedSemaphorePermit), PeerError> {
         let limits = self.endpoint.limits();
         let (calls, call_bytes) = (limits.calls_in_flight_max, limits.call_bytes_in_flight_max);
-        let call = timeout(self.left(), link::acquire(&self.link.calls, 1))
+        let call = self
+            .silence
+            .limit(link::acquire(&self.link.calls, 1))
             .await
             .map_err(|_| self.saturated("calls_in_flight_max", calls))?;
         let bytes = limits.call_bytes(self.method, bytes);
-        let room = timeout(self.left(), link::acquire(&self.link.call_bytes, bytes))
+        let room = self
+            .silence
+            .limit(link::acquire(&self.link.call_bytes, bytes))
             .await
             .map_err(|_| self.saturated("call_bytes_in_flight_max", call_bytes))?;
         Ok((call, room))
@@ -130,7 +140,8 @@ impl Exchange {
     /// Waits until the limit allows another stream.
     async fn admit_stream(&self) -> Result<OwnedSemaphorePermit, PeerError> {
         let streams = self.endpoint.limits().streams_open_max;
-        timeout(self.left(), link::acquire(&self.link.streams, 1))
+        self.silence
+            .limit(link::acquire(&self.link.streams, 1))
             .await
             .map_err(|_| self.saturated("streams_open_max", streams))
     }
@@ -138,7 +149,7 @@ impl Exchange {
     /// Sends the head of the request, once there is a connection.
     async fn open(&self, bytes: Option<usize>) -> Result<OpenedRequest, PeerError> {
         let opened = self.link.open(request(self.method.path(), bytes));
-        match timeout(self.left(), opened).await {
+        match self.silence.limit(opened).await {
             Ok(Ok(opened)) => Ok(opened),
             Ok(Err(cause)) => Err(self.unreachable(cause)),
             Err(_) => Err(self.unreachable(self.link.last_error())),
@@ -157,10 +168,6 @@ impl Exchange {
                 source,
             }),
         }
-    }
-
-    fn left(&self) -> Duration {
-        self.timeout.saturating_sub(self.started.elapsed())
     }
 
     fn sent(&self, bytes: usize) {

@@ -25,6 +25,7 @@ use super::dial::{self, Connection};
 use super::{LinkError, LinkStatus, PeerAddress};
 use crate::limits::permits;
 use crate::message::ErrorChain;
+use crate::pacing::Pacer;
 use crate::wire::Outgoing;
 use crate::{Direction, Endpoint, FailureKind, Lane, NodeId, TransportLimits};
 
@@ -65,12 +66,13 @@ enum LinkPhase {
 #[derive(Clone)]
 struct Channel {
     requests: SendRequest<Outgoing>,
+    pacer: Arc<Pacer>,
     /// Cancelled by the first caller that notices that the connection accepts no more requests.
     retired: CancellationToken,
 }
 
-/// A request whose head was sent: the future response, and the stream for the request's body.
-pub(super) type OpenedRequest = (ResponseFuture, SendStream<Outgoing>);
+/// A request whose head was sent: the future response, and the stream and the pacer for the request's body.
+pub(super) type OpenedRequest = (ResponseFuture, SendStream<Outgoing>, Arc<Pacer>);
 
 impl Link {
     /// Creates the link, and the task that keeps it open at the current address.
@@ -120,7 +122,7 @@ impl Link {
     ) -> Result<OpenedRequest, Option<Arc<LinkError>>> {
         let channel = self.channel().await?;
         match dial::open(channel.requests, head).await {
-            Ok(opened) => Ok(opened),
+            Ok((response, body)) => Ok((response, body, channel.pacer)),
             Err(source) => {
                 channel.retired.cancel();
                 Err(Some(Arc::new(LinkError::Lost {
@@ -154,8 +156,14 @@ impl Link {
 
     pub(super) fn status(&self) -> LinkStatus {
         let state = self.state.borrow();
+        let pacer = match &state.phase {
+            LinkPhase::Up(channel) => Some(&*channel.pacer),
+            LinkPhase::Dialling { .. } | LinkPhase::Down => None,
+        };
         LinkStatus {
-            connected: matches!(state.phase, LinkPhase::Up(_)),
+            connected: pacer.is_some(),
+            round_trip: pacer.and_then(Pacer::round_trip),
+            congested_at: pacer.and_then(Pacer::congested_at),
             since: state.since,
             last_error: state.last_error.clone(),
         }
@@ -261,6 +269,7 @@ impl LinkTask {
     async fn hold(&mut self, connection: Connection) -> LinkEnd {
         let Connection {
             requests,
+            pacer,
             mut driver,
         } = connection;
         let retired = CancellationToken::new();
@@ -273,6 +282,7 @@ impl LinkTask {
         self.set_phase(
             LinkPhase::Up(Channel {
                 requests,
+                pacer,
                 retired: retired.clone(),
             }),
             None,

@@ -21,6 +21,7 @@ pub(crate) use self::error::refusal_kind;
 pub use self::error::{CallMessage, LinkError, PeerError};
 use self::exchange::Exchange;
 use self::link::{Link, LoggedFailures, PeerAddresses};
+use crate::silence::SilenceTimeout;
 use crate::{Direction, Endpoint, ExchangeKind, FrameStream, Lane, NodeId, PeerMethod};
 
 /// The connections of this node to its peers. Cheap to clone. Background tasks keep the connections
@@ -128,8 +129,9 @@ impl Peers {
         self.pool.read().keys().copied().collect()
     }
 
-    /// Sends `body` to `method` on the node `to`, and waits for the answer. `timeout` limits the whole call. If the
-    /// connection is down and waits for its next attempt, the call fails at once.
+    /// Sends `body` to `method` on the node `to`, and waits for the answer. `timeout` limits the whole call, but large
+    /// messages postpone it while they advance. If the connection is down and waits for its next attempt, the call fails at
+    /// once.
     ///
     /// After an error, [`PeerError::is_without_effect`] tells whether it is safe to repeat the call.
     ///
@@ -231,7 +233,7 @@ impl Peers {
             node,
             method,
             timeout,
-            started: tokio::time::Instant::now(),
+            silence: SilenceTimeout::new(timeout),
         })
     }
 
@@ -294,6 +296,10 @@ pub struct PeerStatus {
 pub struct LinkStatus {
     /// Whether the connection is open.
     pub connected: bool,
+    /// The time of a ping that waits behind no data.
+    pub round_trip: Option<Duration>,
+    /// The last time at which the peer confirmed bytes while more were waiting for the link.
+    pub congested_at: Option<tokio::time::Instant>,
     /// The time since when the connection has been open or down.
     pub since: Instant,
     /// The reason why the last attempt failed or the last connection ended; `None` if neither has happened yet.

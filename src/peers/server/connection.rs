@@ -17,7 +17,7 @@ use tracing::debug;
 use super::ServerShared;
 use super::session::Session;
 use crate::limits::SEND_BUFFER_BYTES;
-use crate::message::{ErrorChain, keep_alive};
+use crate::message::ErrorChain;
 use crate::tls::{ALPN, certified_node};
 use crate::trust::TrustLoss;
 use crate::wire::Outgoing;
@@ -145,11 +145,7 @@ async fn drive(
     let pings = http
         .ping_pong()
         .expect("the ping handle is taken only once");
-    let mut silent = pin!(keep_alive(
-        pings,
-        limits.keep_alive_interval,
-        limits.keep_alive_timeout
-    ));
+    let mut silent = pin!(session.pacer.keep_alive(pings, limits));
     let mut greeting_due = pin!(sleep(limits.handshake_timeout));
     let mut stopping = pin!(shared.stopping.cancelled());
     let mut greeting_refused = pin!(session.greeting_refused().cancelled());

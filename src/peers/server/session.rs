@@ -21,7 +21,9 @@ use crate::client::refusal_kind;
 use crate::frames::{FrameReader, FrameWriter, send_message};
 use crate::message::{BodyReadError, ErrorChain, content_length, message_bytes, read_message};
 use crate::method::HELLO_PATH;
+use crate::pacing::Pacer;
 use crate::refusal::VERSION_FIELD;
+use crate::silence::SilenceTimeout;
 use crate::wire::{HELLO_BYTES, Hello, Outgoing, WIRE_VERSION};
 use crate::{
     Direction, ExchangeKind, FailureKind, Lane, NodeId, Peer, PeerMethod, PeerRefusal, PinError,
@@ -32,6 +34,7 @@ type Respond = SendResponse<Outgoing>;
 
 /// The state that the requests of one connection share.
 pub(super) struct Session {
+    pub(super) pacer: Arc<Pacer>,
     shared: Arc<ServerShared>,
     node: NodeId,
     address: SocketAddr,
@@ -58,6 +61,7 @@ impl Session {
             address,
             store: OnceLock::new(),
             greeting_refused: CancellationToken::new(),
+            pacer: Arc::default(),
         }
     }
 
@@ -175,7 +179,7 @@ impl Session {
         respond: &mut Respond,
     ) -> Result<(), PeerRefusal> {
         let bytes = message_bytes(&head.headers, HELLO_BYTES - 1).map_err(unreadable)?;
-        let message = read_message(body, bytes).await.map_err(unreadable)?;
+        let message = read_message(body, bytes, drop).await.map_err(unreadable)?;
         let theirs = Hello::decode(&message)
             .ok_or_else(|| PeerRefusal::new(RefusalCode::Malformed, "the greeting is malformed"))?;
         let identity = self.shared.endpoint.identity;
@@ -207,7 +211,7 @@ impl Session {
             incarnation: identity.incarnation,
             store_id: identity.store_id,
         };
-        answer_with(respond, ours.encode()).await;
+        answer_with(respond, &self.pacer, ours.encode()).await;
         Ok(())
     }
 
@@ -221,13 +225,12 @@ impl Session {
         let bytes = message_bytes(&head.headers, method.request_bytes_max()).map_err(unreadable)?;
         // The permit is kept until the answer was sent, because the answer needs memory too.
         let _admitted = self.quota.admit_call(method, bytes)?;
-        let message = timeout(
-            self.shared.endpoint.limits().body_timeout,
-            read_message(body, bytes),
-        )
-        .await
-        .map_err(|_| too_slow())?
-        .map_err(unreadable)?;
+        let silence = SilenceTimeout::new(self.shared.endpoint.limits().body_timeout);
+        let message = silence
+            .limit(read_message(body, bytes, |bytes| silence.advance(bytes)))
+            .await
+            .map_err(|_| too_slow())?
+            .map_err(unreadable)?;
         self.received(method.lane(), message.len());
         let answer = self
             .shared
@@ -244,7 +247,7 @@ impl Session {
                 "the answer of {bytes} bytes exceeds the limit of {bytes_max}"
             )));
         }
-        answer_with(respond, answer).await;
+        answer_with(respond, &self.pacer, answer).await;
         self.sent(method.lane(), bytes);
         Ok(())
     }
@@ -281,7 +284,9 @@ impl Session {
         // The peer may disconnect from now on. `input` and `output` detect this themselves.
         let begun = respond
             .send_response(Response::new(()), false)
-            .and_then(|sender| FrameWriter::start(sender, method.response_bytes_max()));
+            .and_then(|sender| {
+                FrameWriter::start(sender, Arc::clone(&self.pacer), method.response_bytes_max())
+            });
         match begun {
             Ok(writer) => {
                 let sent = |bytes| self.sent(lane, bytes);
@@ -355,13 +360,13 @@ fn is_about_the_peer(kind: FailureKind) -> bool {
 }
 
 /// Answers a call, as fast as the caller reads.
-async fn answer_with(respond: &mut Respond, answer: Bytes) {
+async fn answer_with(respond: &mut Respond, pacer: &Pacer, answer: Bytes) {
     let mut response = Response::new(());
     response
         .headers_mut()
         .insert(http::header::CONTENT_LENGTH, content_length(answer.len()));
     if let Some(mut sender) = send_head(respond, response, false) {
-        let sent = send_message(&mut sender, Outgoing::message(answer), true).await;
+        let sent = send_message(&mut sender, pacer, Outgoing::message(answer), true, drop).await;
         if let Err(error) = sent {
             debug!(%error, "the caller disconnected before it got the answer");
         }

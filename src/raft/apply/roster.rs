@@ -73,7 +73,11 @@ impl Roster {
             .nodes()
             .map(|(id, _)| *id)
             .collect();
-        known.learners = state.membership.membership().learner_ids().collect();
+        known.learners = state
+            .membership
+            .membership()
+            .non_write_voter_ids()
+            .collect();
         known.used.clone_from(&state.used);
     }
 

@@ -63,10 +63,8 @@ impl LeaderChores {
 
     async fn end_failed_transfer(&self) -> Result<(), Fatal<Types>> {
         let term = self.core.metrics().borrow_watched().current_term;
-        // Within this time, the other voters have started elections of their own.
-        let patience = self.settings.election_timeout_max * 3;
         let age = self.succession.transfer_age(term);
-        if age.is_some_and(|age| age > patience) {
+        if age.is_some_and(|age| age > self.succession.transfer_timeout()) {
             tracing::warn!(
                 target: LOG_TARGET, term,
                 "no new leader has contacted this node after a transfer: starting a new term"

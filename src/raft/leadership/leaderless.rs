@@ -29,13 +29,9 @@ const LOG_TARGET: &str = "aegis_raft::leaderless";
 const CONFIRM_INTERVAL: Duration = Duration::from_secs(1);
 /// The pause after a failed leadership check. It is shorter, so the node soon notices a new leader.
 const RETRY_INTERVAL: Duration = Duration::from_millis(250);
-/// The timeout of a leadership check.
-const CONFIRM_TIMEOUT: Duration = Duration::from_secs(2);
 /// The cluster counts as leaderless after leadership checks have failed for this time. An election normally takes less
 /// time.
 const LOST_AFTER: Duration = Duration::from_secs(3);
-/// The timeout for a voter's answer.
-const VOTER_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// A leader's word that nothing after an index was committed yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,6 +43,8 @@ pub struct ConfirmedCommit {
 
 /// The background task that checks whether there is a leader.
 pub(crate) struct LeaderCheck {
+    /// Two round trips fit into this time, and a check needs three.
+    pub(crate) lease: Duration,
     pub(crate) leader_access: LeaderAccess,
     pub(crate) barriers: ReadBarriers,
     pub(crate) clock: Arc<dyn Clock>,
@@ -72,7 +70,7 @@ impl LeaderCheck {
         let (mut confirmed_at, mut confirmed_ms) = (Instant::now(), self.clock.now_ms());
         loop {
             let at_ms = self.clock.now_ms();
-            let committed = self.barriers.leader_index(CONFIRM_TIMEOUT).await;
+            let committed = self.barriers.leader_index(2 * self.lease).await;
             let is_led = committed.is_some();
             self.confirmed
                 .send_if_modified(|known| std::mem::replace(known, is_led) != is_led);
@@ -146,7 +144,7 @@ impl LeaderCheck {
         let answer = self
             .leader_access
             .peers
-            .call(voter, APPLIED, question, VOTER_TIMEOUT)
+            .call(voter, APPLIED, question, self.lease)
             .await;
         // A voter that refuses the request is running too.
         matches!(answer, Ok(_) | Err(PeerError::Refused { .. }))

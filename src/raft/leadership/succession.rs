@@ -1,14 +1,13 @@
 //! Ends this node's leadership: by a transfer to a voter that can win, or else by a new term.
 //!
 //! openraft's own transfer checks nothing and cannot be cancelled. After it has begun, the leader accepts no commands and
-//! sends no heartbeats, but never starts an election either. If the target cannot win, and no other voter can, the
-//! cluster would have no leader for ever.
+//! sends no heartbeats. It would start an election before a target with a slow disk has won, so its elections pause.
 
 use std::cmp::Reverse;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use aegis_peers::NodeId;
+use aegis_peers::{NodeId, Peers};
 use openraft::errors::Fatal;
 use openraft::raft::VoteRequest;
 use tokio::time::Instant;
@@ -17,9 +16,10 @@ use crate::admission::Admission;
 use crate::apply::state::Core;
 use crate::clock::check::ClockOffsets;
 use crate::clock::watch::others;
+use crate::election_pause::ElectionPause;
 use crate::leadership::transfer_error::TransferError;
 use crate::members::{lag, matched, other_voters, silence};
-use crate::settings::RaftSettings;
+use crate::settings::{RaftSettings, millis};
 use crate::types::{Metrics, RaftVote, RawId, Types, log_id, node_id};
 
 const LOG_TARGET: &str = "aegis_raft::succession";
@@ -38,6 +38,8 @@ pub(crate) struct Succession {
     offsets: Arc<ClockOffsets>,
     admission: Arc<dyn Admission>,
     settings: RaftSettings,
+    election_pause: ElectionPause,
+    peers: Peers,
     /// The last term in which this node has begun a transfer, and the time of the first one in that term.
     begun: Arc<Mutex<Option<(u64, Instant)>>>,
     resigned_at: Arc<Mutex<Option<Instant>>>,
@@ -49,12 +51,16 @@ impl Succession {
         offsets: Arc<ClockOffsets>,
         admission: Arc<dyn Admission>,
         settings: RaftSettings,
+        election_pause: ElectionPause,
+        peers: Peers,
     ) -> Self {
         Self {
             core,
             offsets,
             admission,
             settings,
+            election_pause,
+            peers,
             begun: Arc::default(),
             resigned_at: Arc::default(),
         }
@@ -73,7 +79,7 @@ impl Succession {
             return Err(TransferError::Silent {
                 to,
                 silent_for: silence(metrics, to.get()),
-                silent_max: self.settings.election_timeout_min,
+                silent_max: self.silence_max(to.get()),
             });
         }
         self.check_clock_of(metrics, to)?;
@@ -90,7 +96,21 @@ impl Succession {
     }
 
     fn answers(&self, metrics: &Metrics, voter: RawId) -> bool {
-        silence(metrics, voter).is_some_and(|silent| silent <= self.settings.election_timeout_min)
+        silence(metrics, voter).is_some_and(|silent| silent <= self.silence_max(voter))
+    }
+
+    /// Silence counts from the sending of the last answered heartbeat, which can be two round trips ago.
+    fn silence_max(&self, voter: RawId) -> Duration {
+        let status = self.peers.status(node_id(voter));
+        let round_trip = status
+            .and_then(|it| it.control.round_trip)
+            .unwrap_or_default();
+        self.settings.election_timeout_min + Duration::from_millis(2 * millis(round_trip))
+    }
+
+    /// Within this time after a transfer has begun, the other voters have started elections of their own.
+    pub(crate) fn transfer_timeout(&self) -> Duration {
+        self.settings.election_timeout_max * 3
     }
 
     /// Checks that the clock of `to` agrees with the median of the members' clocks. If its clock is unknown, the check
@@ -130,6 +150,7 @@ impl Succession {
             let mut begun = self.begun.lock().unwrap_or_else(PoisonError::into_inner);
             *begun = Some((term, Instant::now()));
         }
+        self.election_pause.begin(self.transfer_timeout());
         self.core.trigger().transfer_leader(to).await
     }
 
@@ -148,8 +169,9 @@ impl Succession {
             .unwrap_or_else(PoisonError::into_inner) = Some(Instant::now());
         let next = term.saturating_add(1);
         let mut request = VoteRequest::new(RaftVote::new(next, NOBODY), Some(log_id(next, 0)));
-        // Without this flag, the leader's own lease would refuse the vote.
-        request.leadership_transfer = true;
+        // Without this, the leader's own lease would refuse the vote.
+        request.leadership_transfer_from =
+            Some(self.core.with_raft_state(|state| *state.vote_ref()).await?);
         if let Err(error) = self.core.vote(request).await {
             return Err(error.into_fatal().unwrap_or(Fatal::Stopped));
         }
@@ -168,7 +190,7 @@ impl Succession {
     /// Resigns, and starts no election until the others have had the time for several. Otherwise this node would win
     /// again, since it has the longest log.
     pub(crate) async fn give_way(&self, term: u64) -> Result<(), Fatal<Types>> {
-        self.core.runtime_config().elect(false);
+        let _hold = self.election_pause.hold();
         self.resign(term).await?;
         let wait = self.core.wait(Some(
             self.settings.election_timeout_max * ABSTAINED_TIMEOUTS,
@@ -177,7 +199,6 @@ impl Succession {
         if let Err(error) = wait.metrics(is_replaced, "another leader").await {
             tracing::debug!(target: LOG_TARGET, %error, "the other voters have elected no leader");
         }
-        self.core.runtime_config().elect(true);
         Ok(())
     }
 }

@@ -27,6 +27,14 @@ const COMMIT_INTERVAL: Duration = Duration::from_millis(10);
 /// After an append of this size, a learner gets the next one without a pause, since it may be catching up.
 const LARGE_APPEND_BYTES: usize = 32 << 10;
 
+pub(crate) fn is_large(append: &AppendEntriesRequest<Types>) -> bool {
+    let sizes = append
+        .entries
+        .iter()
+        .map(|entry| record::encode(&entry.payload).len());
+    sizes.sum::<usize>() >= LARGE_APPEND_BYTES
+}
+
 /// The index of the last entry that other nodes wait to apply. The initial value is 0, the index of the entry that
 /// founds the cluster, because no node waits for that entry.
 #[derive(Clone, Debug, Default)]
@@ -102,12 +110,8 @@ where
             drop(timeout_at(until, urgent).await);
         }
         let request = self.input.next().await?;
-        let entries = request.entries.iter();
-        let bytes: usize = entries
-            .map(|entry| record::encode(&entry.payload).len())
-            .sum();
         let now = Instant::now();
-        self.learner_pause = (bytes < LARGE_APPEND_BYTES).then_some(now + COMMIT_INTERVAL);
+        self.learner_pause = (!is_large(&request)).then_some(now + COMMIT_INTERVAL);
         self.last_sent = request.leader_commit.map(|commit| (commit, now));
         Some(request)
     }

@@ -14,7 +14,9 @@ use futures::{Stream, TryStreamExt, stream};
 use openraft::storage::{IOFlushed, LogState, RaftLogStorage};
 use openraft::{OptionalSend, RaftLogReader};
 use tokio::sync::oneshot;
+use tokio::time::Instant;
 
+use crate::election_pause::ElectionPause;
 use crate::log::disk;
 use crate::log::stall::UnfinishedWrites;
 use crate::observer::Observer;
@@ -27,6 +29,7 @@ pub(crate) struct LogStore {
     pub(crate) store: Store,
     pub(crate) observer: Arc<dyn Observer>,
     pub(crate) unfinished: UnfinishedWrites,
+    pub(crate) election_pause: ElectionPause,
 }
 
 impl LogStore {
@@ -159,6 +162,7 @@ impl RaftLogStorage<Types> for LogStore {
 
     async fn save_vote(&mut self, vote: &RaftVote) -> io::Result<()> {
         let _unfinished = self.unfinished.begin();
+        let (_hold, began) = (self.election_pause.hold(), Instant::now());
         let (done, saved) = oneshot::channel();
         // Sending cannot fail, because the receiver below waits for the result.
         let done = Box::new(move |result| {
@@ -170,7 +174,10 @@ impl RaftLogStorage<Types> for LogStore {
         saved
             .await
             .map_err(io::Error::other)?
-            .map_err(io::Error::other)
+            .map_err(io::Error::other)?;
+        self.election_pause
+            .record_vote(vote.committed, began.elapsed());
+        Ok(())
     }
 
     async fn save_committed(&mut self, committed: Option<LogId>) -> io::Result<()> {

@@ -80,7 +80,7 @@ impl RaftNode {
                 || awaited
                     .any(|id| silence(metrics, id).is_some() && matched(metrics, id).is_some())
         };
-        let wait = self.core.wait(Some(self.settings.election_timeout_min));
+        let wait = self.core.wait(Some(self.settings.election_timeout_max));
         wait.metrics(is_informed, "the first answer of a voter")
             .await
             .unwrap_or_else(|_| self.core.metrics().borrow_watched().clone())

@@ -3,6 +3,7 @@
 pub(crate) mod contact;
 pub(crate) mod fork;
 pub(crate) mod network;
+mod probe;
 pub(crate) mod rpc_error;
 pub(crate) mod screening;
 pub(crate) mod snapshot_transfer;

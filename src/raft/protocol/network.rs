@@ -2,7 +2,9 @@
 //!
 //! Replication uses one long, pipelined stream for each follower. Requests are sent as the log grows and as flow
 //! control allows, and the answers arrive in the same order. Heartbeats, including those that confirm reads, are
-//! separate calls on the same connection, so a large append never delays them. Snapshots use another connection.
+//! separate calls, which overtake a large append. Snapshots use another connection.
+//!
+//! openraft's own timeouts are too short for a slow link or disk, and it accepts later answers.
 
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -19,8 +21,8 @@ use openraft::network::{
     Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption,
 };
 use openraft::raft::{
-    AppendEntriesRequest, SnapshotResponse, StreamAppendError, StreamAppendResult,
-    TransferLeaderError, TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
+    AppendEntriesRequest, AppendError, SnapshotResponse, TransferLeaderError,
+    TransferLeaderRequest, TransferLeaderResponse, VoteRequest, VoteResponse,
 };
 use openraft::type_config::alias::SnapshotOf;
 use tokio::time::timeout;
@@ -30,18 +32,22 @@ use crate::apply::roster::Roster;
 use crate::clock::check::ClockOffsets;
 use crate::log::commits::{self, UrgentCommits};
 use crate::log::set_back::Acknowledgements;
+use crate::protocol::probe;
 use crate::protocol::rpc_error::{RpcError, network_error, rpc_error, unreachable};
 use crate::protocol::snapshot_transfer::Transmission;
 use crate::snapshot::{SnapshotData, Snapshots};
 use crate::submit::Submitter;
-use crate::types::{RaftVote, RawId, Types, node_id};
+use crate::types::{AppendOutcome, RaftVote, RawId, Types, node_id};
 use crate::wire::{
     self, APPEND, AppendAnswer, AppendResult, PRE_VOTE, REPLICATE, TRANSFER, TransferAnswer, VOTE,
 };
 
 const LOG_TARGET: &str = "aegis_raft::network";
 
-type AppendAnswers<'s> = BoxStream<'s, Result<StreamAppendResult<Types>, RpcError>>;
+/// A voter answers after it has written its vote. openraft ignores answers in an election that has ended.
+const VOTE_TIMEOUT: Duration = Duration::from_secs(10);
+
+type AppendAnswers<'s> = BoxStream<'s, Result<AppendOutcome, RpcError>>;
 
 /// Creates the clients for the other nodes.
 #[derive(Clone)]
@@ -52,6 +58,8 @@ pub(crate) struct NodeClients {
     pub(crate) offsets: Arc<ClockOffsets>,
     pub(crate) acknowledgements: Arc<Acknowledgements>,
     pub(crate) replication_timeout: Duration,
+    /// The answer to a heartbeat counts for this long.
+    pub(crate) lease: Duration,
     pub(crate) urgent: UrgentCommits,
     pub(crate) roster: Arc<Roster>,
 }
@@ -123,6 +131,13 @@ impl RaftClient {
         answer.map_err(|error| rpc_error(&error))
     }
 
+    /// Returns true if appends have lately been waiting for a link that carries them.
+    fn is_sending(&self) -> bool {
+        let status = self.network.peers.status(node_id(self.target));
+        let congested_at = status.and_then(|it| it.control.congested_at);
+        congested_at.is_some_and(|at| at.elapsed() < self.network.replication_timeout)
+    }
+
     /// Sends each append as a separate call.
     fn call_each<'s, S>(&'s mut self, input: S, within: Duration) -> AppendAnswers<'s>
     where
@@ -152,13 +167,18 @@ impl RaftClient {
     where
         S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
     {
-        let Some(first) = input.next().await else {
+        let Some(mut first) = input.next().await else {
             return Ok(stream::empty().boxed());
         };
         if has_gap(&first) {
             return Err(unreachable(&EntriesPurged { node: self.target }));
         }
         let term = first.vote.leader_id.term;
+        let ask = |probe| self.call(APPEND, probe, within);
+        if let Some(refusal) = probe::skip_held_entries(&mut first, ask).await? {
+            let refusal = self.network.read_append_answer(self.target, term, &refusal);
+            return Ok(stream::iter([refusal]).boxed());
+        }
         // A later gap ends this stream, and openraft begins the next one with it.
         let rest = input.take_while(|request| ready(!has_gap(request)));
         let input = stream::iter([first]).chain(rest);
@@ -215,7 +235,7 @@ struct AppendSession<'s> {
 impl AppendSession<'_> {
     /// Returns the next answer, or an error if the follower does not answer an append in time. If all appends are
     /// answered, the stream may be idle for any time.
-    async fn next(&mut self) -> Option<Result<StreamAppendResult<Types>, RpcError>> {
+    async fn next(&mut self) -> Option<Result<AppendOutcome, RpcError>> {
         loop {
             let is_waiting = self.sent.load(Ordering::Relaxed) > self.answered;
             match timeout(self.client.network.replication_timeout, self.answers.next()).await {
@@ -234,7 +254,7 @@ impl AppendSession<'_> {
                     ));
                 }
                 Ok(Some(Err(error))) => return Some(Err(network_error(&error))),
-                Err(_) if is_waiting => {
+                Err(_) if is_waiting && !self.client.is_sending() => {
                     let silence = AppendTimeout {
                         node: self.client.target,
                         after: self.client.network.replication_timeout,
@@ -253,15 +273,18 @@ impl NodeClients {
         from: RawId,
         term: u64,
         answer: &[u8],
-    ) -> Result<StreamAppendResult<Types>, RpcError> {
+    ) -> Result<AppendOutcome, RpcError> {
         let AppendAnswer::V1 { result, clock_ms } =
             wire::decode(answer).map_err(|error| unreachable(&error))?;
         self.offsets.record_clock(from, clock_ms);
         self.acknowledgements.record(from, term, result);
         match result {
             AppendResult::Matches(matching) => Ok(Ok(matching.map(Into::into))),
-            AppendResult::Conflicts(at) => Ok(Err(StreamAppendError::Conflict(at.into()))),
-            AppendResult::Outvoted(vote) => Ok(Err(StreamAppendError::HigherVote(vote.into()))),
+            AppendResult::Conflicts(at) => Ok(Err(AppendError::Conflict {
+                log_id: at.into(),
+                hint: None,
+            })),
+            AppendResult::Outvoted(vote) => Ok(Err(AppendError::HigherVote(vote.into()))),
             AppendResult::Ahead { stamp_ms } => {
                 self.offsets.record_refusal(from, term, stamp_ms);
                 Err(unreachable(&TimestampsAhead {
@@ -284,14 +307,14 @@ impl NetStreamAppend<Types> for RaftClient {
     fn stream_append<'s, S>(
         &'s mut self,
         input: S,
-        option: RPCOption,
+        _: RPCOption,
     ) -> BoxFuture<'s, Result<AppendAnswers<'s>, RpcError>>
     where
         S: Stream<Item = AppendEntriesRequest<Types>> + Send + Unpin + 'static,
     {
         match self.kind {
             AppendKind::Heartbeats => {
-                Box::pin(async move { Ok(self.call_each(input, option.hard_ttl())) })
+                Box::pin(async move { Ok(self.call_each(input, self.network.lease)) })
             }
             AppendKind::Entries => {
                 let within = self.network.replication_timeout;
@@ -305,19 +328,19 @@ impl NetVote<Types> for RaftClient {
     async fn vote(
         &mut self,
         request: VoteRequest<Types>,
-        option: RPCOption,
+        _: RPCOption,
     ) -> Result<VoteResponse<Types>, RpcError> {
         let peers = &self.network.peers;
-        request_vote(peers, self.target, VOTE, &request, option.hard_ttl()).await
+        request_vote(peers, self.target, VOTE, &request, VOTE_TIMEOUT).await
     }
 
     async fn pre_vote(
         &mut self,
         request: VoteRequest<Types>,
-        option: RPCOption,
+        _: RPCOption,
     ) -> Result<VoteResponse<Types>, RpcError> {
         let peers = &self.network.peers;
-        request_vote(peers, self.target, PRE_VOTE, &request, option.hard_ttl()).await
+        request_vote(peers, self.target, PRE_VOTE, &request, VOTE_TIMEOUT).await
     }
 }
 
@@ -331,7 +354,7 @@ pub(crate) async fn request_vote(
     let body = wire::encode(&wire::ElectionRequest::V1 {
         vote: request.vote.into(),
         last: request.last_log_id.map(Into::into),
-        transfer: request.leadership_transfer,
+        transfer: request.leadership_transfer_from.is_some(),
     });
     let answer = peers.call(node_id(voter), method, body, within).await;
     let answer = answer.map_err(|error| rpc_error(&error))?;
@@ -353,19 +376,19 @@ impl NetTransferLeader<Types> for RaftClient {
     async fn transfer_leader(
         &mut self,
         request: TransferLeaderRequest<Types>,
-        option: RPCOption,
+        _: RPCOption,
     ) -> Result<TransferLeaderResponse<Types>, RpcError> {
         let body = wire::encode(&wire::Transfer::V1 {
             leader: (*request.from_leader()).into(),
             to: *request.to_node_id(),
             last: request.last_log_id().map(|last| (*last).into()),
         });
-        let mut answer = self.call(TRANSFER, body.clone(), option.hard_ttl()).await;
+        let mut answer = self.call(TRANSFER, body.clone(), self.network.lease).await;
         for _ in 1..TRANSFER_ATTEMPTS {
             if answer.is_ok() {
                 break;
             }
-            answer = self.call(TRANSFER, body.clone(), option.hard_ttl()).await;
+            answer = self.call(TRANSFER, body.clone(), self.network.lease).await;
         }
         let TransferAnswer::V1(result) =
             wire::decode(&answer?).map_err(|error| unreachable(&error))?;

@@ -27,7 +27,7 @@ use crate::wire::{self, INQUIRY, Inquiry, InquiryAnswer, Question, check_sender}
 const LOG_TARGET: &str = "aegis_raft::screening";
 
 /// The timeout of a question to another member. It is shorter than the timeout of replication.
-pub(crate) const INQUIRY_TIMEOUT: Duration = Duration::from_millis(500);
+const INQUIRY_TIMEOUT: Duration = Duration::from_millis(500);
 
 /// The reason why this node refuses an append.
 pub(crate) enum Rejection {
@@ -67,19 +67,18 @@ enum Reply {
 }
 
 impl Screening {
-    /// Refuses a leader or candidate that may not lead. `patience` limits the wait for other members.
+    /// Refuses a leader or candidate that may not lead.
     pub(crate) async fn check_leader(
         &self,
         from: NodeId,
         vote: &RaftVote,
-        patience: Duration,
     ) -> Result<(), PeerRefusal> {
         check_sender(from, vote)?;
         let why = if !self.admission.may_lead(from) {
             "validators reported it"
         } else if self.forks.refuses(vote) {
             return Err(forked(from));
-        } else if self.is_no_voter(vote, patience).await {
+        } else if self.is_no_voter(vote).await {
             tracing::warn!(
                 target: LOG_TARGET,
                 node = from.get(),
@@ -96,7 +95,7 @@ impl Screening {
 
     /// Returns true if a majority of the voters does not know a node as a voter. This node alone may have missed its
     /// promotion, but no majority can have.
-    async fn is_no_voter(&self, vote: &RaftVote, patience: Duration) -> bool {
+    async fn is_no_voter(&self, vote: &RaftVote) -> bool {
         let node = vote.leader_id.voted_for;
         let membership = {
             let metrics = self.core.metrics();
@@ -112,7 +111,7 @@ impl Screening {
             return false;
         }
         let voters = membership.voter_ids().filter(|voter| *voter != self.id);
-        let mut replies = self.ask(voters, Question::IsVoter(node), patience);
+        let mut replies = self.ask(voters, Question::IsVoter(node));
         let mut denying = BTreeSet::from([self.id]);
         while !is_majority(&membership, &denying) {
             match replies.next().await {
@@ -133,8 +132,7 @@ impl Screening {
     ) -> Result<AppendEntriesRequest<Types>, Rejection> {
         let mut request = wire::append_to_core(frame).map_err(|error| error.to_refusal())?;
         keep_commit_within_log(&mut request)?;
-        self.check_leader(from, &request.vote, INQUIRY_TIMEOUT)
-            .await?;
+        self.check_leader(from, &request.vote).await?;
         self.contacts.record(from);
         if let Some(committed) = self.contradicted_commit(&request).await? {
             self.forks.record(request.vote, committed.index);
@@ -283,7 +281,7 @@ impl Screening {
         let members = membership.nodes().map(|(member, _)| *member);
         let others = members.filter(|member| ![self.id, leader].contains(member));
         let mut exist = self.knows(question).await;
-        let mut replies = self.ask(others, question, INQUIRY_TIMEOUT);
+        let mut replies = self.ask(others, question);
         let mut answering = BTreeSet::from([self.id]);
         while !exist && let Some((member, reply)) = replies.next().await {
             exist = reply == Reply::Yes;
@@ -299,13 +297,12 @@ impl Screening {
         &self,
         members: impl Iterator<Item = RawId>,
         question: Question,
-        patience: Duration,
     ) -> FuturesUnordered<impl Future<Output = (RawId, Reply)>> {
         let request = wire::encode(&Inquiry::V1(question));
         let ask = |member| {
-            let answer = self
-                .peers
-                .call(node_id(member), INQUIRY, request.clone(), patience);
+            let answer =
+                self.peers
+                    .call(node_id(member), INQUIRY, request.clone(), INQUIRY_TIMEOUT);
             async move { (member, reply(answer.await)) }
         };
         members.map(ask).collect()

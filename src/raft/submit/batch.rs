@@ -8,6 +8,7 @@ use bytes::Bytes;
 use futures::StreamExt;
 use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::errors::ClientWriteError;
+use openraft::raft::WriteOption;
 use tokio::time::{Instant, timeout_at};
 
 use super::{Submission, SubmitOutcome};
@@ -16,7 +17,6 @@ use crate::leader_access::LeaderAccess;
 use crate::machine::{Committed, Position};
 use crate::members::other_voters;
 use crate::record;
-use crate::retry::attempt_timeout;
 use crate::types::{RawId, node_id};
 use crate::wire::{self, Blob, FORWARD, Forward, ForwardAnswer};
 
@@ -76,7 +76,11 @@ impl Batch {
             .collect();
         let count = commands.len();
         let mut outcomes = Vec::with_capacity(count);
-        let mut results = match leader_access.core.client_write_many(commands).await {
+        let mut results = match leader_access
+            .core
+            .client_write_many(commands, WriteOption::default())
+            .await
+        {
             Ok(results) => results,
             // The core has stopped, and has accepted none of the commands.
             Err(_) => return vec![SubmitOutcome::NotWritten; count],
@@ -121,10 +125,10 @@ impl Batch {
             }
             tokio::time::sleep(DEPOSED_GRACE).await;
         };
-        let timeout = attempt_timeout(self.deadline);
+        let timeout = self.deadline.saturating_duration_since(Instant::now());
         let answer = tokio::select! {
             answer = leader_access.peers.call(node_id(leader), FORWARD, body, timeout) => answer,
-            () = deposed => return vec![SubmitOutcome::Unknown; count],
+            _ = tokio::time::timeout_at(self.deadline, deposed) => return vec![SubmitOutcome::Unknown; count],
         };
         match answer {
             Ok(answer) => read_outcomes(&answer, count),

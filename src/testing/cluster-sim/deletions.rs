@@ -78,7 +78,7 @@ impl Deletions {
         let mut left = None;
         let is_done = (0..4).any(|_| {
             cluster.skip(WAITING_TIME);
-            let done = cluster.within(Duration::from_secs(6), |cluster| {
+            let done = cluster.within(cluster.patience(Duration::from_secs(6)), |cluster| {
                 cluster.run_for(Duration::from_secs(2));
                 left = leftover(cluster);
                 left.is_none().then_some(())

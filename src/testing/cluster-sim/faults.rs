@@ -212,7 +212,7 @@ pub(crate) fn obstruct(cluster: &mut Cluster, obstacles: Vec<Obstacle>) -> Repai
 
 fn break_disk(cluster: &mut Cluster, node: u64, disk: Disk) -> Repair {
     cluster.set_disk(node, disk);
-    Box::new(move |cluster| cluster.set_disk(node, Disk::Fast))
+    Box::new(move |cluster| cluster.set_disk(node, cluster.usual_disk()))
 }
 
 pub(crate) fn restart(cluster: &mut Cluster, node: u64) {

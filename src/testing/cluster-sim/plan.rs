@@ -3,6 +3,7 @@
 use aegis_ledger::Level;
 use aegis_sim::random::Random;
 
+use crate::cluster::Slowness;
 use crate::faults::Fault;
 use crate::lies::Lie;
 
@@ -43,6 +44,7 @@ pub struct Plan {
     pub has_lulls: bool,
     /// Whether the driver looks at the disks after elections and signatures.
     pub inspects_disks: bool,
+    pub slowness: Option<Slowness>,
     /// A planted bug: the clients pass stale reads off as linearizable.
     pub stale_reads: bool,
 }
@@ -91,6 +93,7 @@ impl Plan {
             has_lulls: random.chance(600),
             inspects_disks: random.chance(300),
             idle_ms_max: *random.pick(&[0, 15_000, 60_000]).unwrap(),
+            slowness: None,
             stale_reads: false,
         };
         // A lost node would be a second fault beside the liar, and a backup takes the word of one node.
@@ -99,6 +102,11 @@ impl Plan {
             plan.restores = random.chance(400) && plan.replaced.is_none();
             let is_only_work = plan.replaced.is_none() && !plan.restores && !plan.deletes;
             plan.founds = random.chance(600) && is_only_work && has_committee && level > 1;
+        }
+        if random.chance(300) && plan.lies.is_empty() {
+            plan.slowness = random.pick(&Slowness::ALL).copied();
+            // An inspection times the syncs itself.
+            plan.inspects_disks = false;
         }
         plan
     }

@@ -66,6 +66,8 @@ pub enum Disk {
     Fast,
     /// A sync takes up to this long.
     Slow(Duration),
+    /// Every sync takes this long.
+    Throttled(Duration),
     /// No sync ends.
     Stalled,
     /// Every write fails with `ENOSPC`.

@@ -23,7 +23,7 @@ const EXPECTED: [&str; 6] = [
 
 /// The liar runs honest code again, but maybe from an older copy of its folder.
 pub(crate) fn catches_up(cluster: &mut Cluster, liar: u64) {
-    let caught_up = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+    let caught_up = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
         let has_forked = |node| cluster.has_logged(node, "the history has forked");
         (cluster.ids().into_iter().any(has_forked) || cluster.is_ready(liar)).then_some(())
     });
@@ -72,7 +72,7 @@ pub(crate) fn recovers(cluster: &mut Cluster) -> bool {
 
 pub(crate) fn finishes_its_work(cluster: &mut Cluster) {
     let mut last = None;
-    let finished = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+    let finished = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
         cluster.run_for(Duration::from_secs(1));
         last = cluster.running().into_iter().find_map(|node| {
             let status = cluster.status(node).unwrap_or_default();
@@ -93,7 +93,7 @@ pub(crate) fn finishes_its_work(cluster: &mut Cluster) {
 
     let (is_whole, mut report) = (cluster.running() == cluster.ids(), Value::Null);
     let is_founded = cluster.invariants.signatures.may_be_founded;
-    let is_true = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+    let is_true = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
         report = cluster.doctor();
         let findings = report["findings"].as_array().unwrap().iter();
         let mut problems = findings.filter(|it| {
@@ -118,7 +118,7 @@ pub(crate) fn works_without(cluster: &mut Cluster, failed: u64, certifies: bool)
         cluster.run_for(Duration::from_secs(4));
     }
     for node in others.into_iter().filter(|_| certifies) {
-        let certified = cluster.within(CERTIFICATES_WITHIN, |cluster| {
+        let certified = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
             cluster.status(node).filter(is_certified)
         });
         Invariant::Recovery.require(certified.is_some(), || {
@@ -134,10 +134,10 @@ fn is_certified(status: &Value) -> bool {
     status["committee"].is_null() || status["committee"]["uncertified"] == 0
 }
 
-/// Writes through each of these nodes in turn, and returns the first one that has not succeeded within `time`.
+/// Writes and reads through each of these nodes in turn, and returns the first one that has not succeeded within `time`.
 fn first_without_write(cluster: &mut Cluster, nodes: &[u64], time: Duration) -> Option<u64> {
     let draft = json!({"title": "Probe", "description": "", "type": "decision", "content": {}});
-    let ends_at = cluster.world.now() + time;
+    let ends_at = cluster.world.now() + cluster.patience(time);
     nodes.iter().copied().find(|node| {
         let key = format!("probe-{node}-{}", ends_at.as_micros());
         let left = ends_at.saturating_sub(cluster.world.now());
@@ -147,7 +147,9 @@ fn first_without_write(cluster: &mut Cluster, nodes: &[u64], time: Duration) -> 
                 OPERATOR,
                 format_args!("node {node} answers {} {}", answer.status, answer.text),
             );
-            (answer.status == 201 && cluster.world.now() <= ends_at).then_some(())
+            let path = format!("/proposals/{}", answer.body["proposal_id"].as_str()?);
+            (cluster.try_get(*node, &path)?.status == 200 && cluster.world.now() <= ends_at)
+                .then_some(())
         });
         written.is_none()
     })

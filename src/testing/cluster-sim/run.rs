@@ -60,6 +60,9 @@ impl Run {
         cluster.keep_entries(plan.kept_entries);
         cluster.hold_at_level(plan.level);
         cluster.set("storage.cleaning_interval_s", 1);
+        if let Some(slowness) = plan.slowness {
+            cluster.slow_down(slowness);
+        }
         cluster.start_all();
         cluster.attest(AGENTS);
         if plan.secret_votes {

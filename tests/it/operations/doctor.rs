@@ -222,7 +222,6 @@ async fn the_doctor_and_the_page_find_what_is_wrong_with_machines_and_settings()
         ),
         ("disk_nearly_full", Some("node-1"), "MiB are free"),
         ("disk_slow", Some("node-3"), "synced writes take up to"),
-        ("election_timeout_short", None, "of 300 ms is too short"),
         ("level_kept_back", None, "node 3 has an older version"),
         ("memory_low", Some("node-4"), "only 64 MiB of memory"),
         ("no_standby", None, "no standby answers"),

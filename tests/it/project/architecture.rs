@@ -11,7 +11,7 @@ use serde_json::Value;
 
 /// The crates of the core and of `src/support`, from the bottom up. Each may use only those in earlier rows.
 const ORDER: [&str; 9] = [
-    "crypto probes base2histogram",
+    "crypto probes",
     "ledger pbft peers files",
     "storage answers config",
     "verify language http fetch",

@@ -34,7 +34,7 @@ impl VoterState {
         VoteRequest {
             vote: RaftVote::new(self.next_term(), self.id),
             last_log_id: self.last,
-            leadership_transfer: true,
+            leadership_transfer_from: Some(self.vote),
         }
     }
 

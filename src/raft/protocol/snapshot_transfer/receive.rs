@@ -18,7 +18,7 @@ use tokio_util::task::AbortOnDropHandle;
 use crate::apply::state::Core;
 use crate::members::nodes;
 use crate::protocol::fork::ForkWatch;
-use crate::protocol::screening::{INQUIRY_TIMEOUT, Screening, forked};
+use crate::protocol::screening::{Screening, forked};
 use crate::restore::members_at;
 use crate::snapshot::failures::{
     RefusedStep, SnapshotRefusal, SnapshotRefusalCause, TransferFailures, TransferStage,
@@ -151,9 +151,7 @@ impl TransferReceiver {
             step,
         } = wire::decode(&body).map_err(|error| error.to_refusal())?;
         let (leader, digest) = (RaftVote::from(leader), Digest::from_bytes(digest));
-        self.screening
-            .check_leader(from, &leader, INQUIRY_TIMEOUT)
-            .await?;
+        self.screening.check_leader(from, &leader).await?;
         let mut transfer = self.transfer.lock().await;
         let is_installing = transfer
             .as_ref()

@@ -1,4 +1,4 @@
-//! Finds settings that do not fit each other, the members, or the measured network and disks.
+//! Finds settings that do not fit each other, the members, or the measured network.
 
 use std::collections::BTreeSet;
 
@@ -8,9 +8,6 @@ use aegis_answers::node::NodeReading;
 
 use super::{Examination, Finding, differences, metrics};
 
-/// The number of round trips, and of synced writes, for which an election timeout should leave time.
-const ROUND_TRIPS_PER_ELECTION: f64 = 10.0;
-const SYNCS_PER_ELECTION: f64 = 2.0;
 const SWITCHES: [&str; 2] = ["api.open_reads", "autopilot.replace"];
 const SAME_VALUE: &str =
     "use the same value in the configuration of all nodes, and restart the changed ones one by one";
@@ -65,9 +62,9 @@ fn differing_tokens(nodes: &[NodeReading]) -> Option<Finding> {
     Some(Finding::new("settings_differ", problem, SAME_VALUE))
 }
 
-/// Finds an election timeout that is too short for the network and the disks: followers would replace a healthy leader.
+/// Finds an election timeout that is too short for the network: the leader's lease would end between two answers.
 fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
-    // A distant or slow node without a vote delays no election.
+    // A distant node without a vote delays no election.
     let votes = |id| {
         examined
             .status
@@ -77,29 +74,21 @@ fn election_timeout(examined: &Examination<'_>) -> Option<Finding> {
     let voters = examined.nodes.iter().filter(|node| votes(node.id));
     let timeouts = voters
         .clone()
-        .filter_map(|node| metrics::setting(node, "raft.election_timeout_ms_min"));
+        .filter_map(|node| metrics::setting(node, "raft.election_timeout_ms_max"));
     let timeout_ms = timeouts.min_by(f64::total_cmp)?;
     let round_trips = voters
         .clone()
         .flat_map(|node| metrics::labelled(node, metrics::ROUND_TRIP, "peer"))
         .filter(|(peer, _)| peer.parse().is_ok_and(votes));
     let round_trip_ms = 1e3 * round_trips.map(|(_, seconds)| seconds).fold(0.0, f64::max);
-    let syncs = voters.filter_map(|node| node.metrics.get(metrics::RECENT_SYNC));
-    let sync_ms = 1e3 * syncs.copied().fold(0.0, f64::max);
-    let needed_ms = ROUND_TRIPS_PER_ELECTION * round_trip_ms + SYNCS_PER_ELECTION * sync_ms;
-    (timeout_ms < needed_ms).then(|| {
-        let needed_ms = 100.0 * (needed_ms / 100.0).ceil();
+    let heartbeats = voters.filter_map(|node| metrics::setting(node, "raft.heartbeat_ms"));
+    let heartbeat_ms = heartbeats.fold(0.0, f64::max);
+    (timeout_ms < 2.0 * (round_trip_ms + heartbeat_ms)).then(|| {
+        let advised_ms = 100.0 * (3.0 * (round_trip_ms + heartbeat_ms) / 100.0).ceil();
         Finding::new(
             "election_timeout_short",
-            format!(
-                "its election timeout of {timeout_ms:.0} ms is too short for round trips of {round_trip_ms:.0} ms and \
-                 synced writes of {sync_ms:.0} ms"
-            ),
-            format!(
-                "set `raft.election_timeout_ms_min` to {needed_ms:.0} and `raft.election_timeout_ms_max` to {:.0} \
-                 on all nodes",
-                2.0 * needed_ms
-            ),
+            format!("its election timeout of {timeout_ms:.0} ms is too short for round trips of {round_trip_ms:.0} ms"),
+            format!("set `raft.election_timeout_ms_max` to {advised_ms:.0} on all nodes, and restart them one by one"),
         )
     })
 }

@@ -42,7 +42,7 @@ fn diagnosis(
         "version": "1", "alarms": [],
     });
     let healthy = "# HELP x\naegis_disk_free_bytes 9e12\naegis_disk_full_timestamp_seconds 0\n\
-                   aegis_setting{key=\"raft.election_timeout_ms_min\"} 300\naegis_peer_round_trip_seconds{peer=\"3\"} NaN";
+                   aegis_setting{key=\"raft.election_timeout_ms_max\"} 850\naegis_peer_round_trip_seconds{peer=\"3\"} NaN";
     let nodes = (1..=4).map(|id| NodeReading {
         id,
         name: format!("node-{id}"),
@@ -149,12 +149,10 @@ fn a_node_that_refuses_a_snapshot_counts_as_lost_and_its_lag_is_not_reported_aga
 #[test]
 fn only_round_trips_between_voting_nodes_need_a_longer_election_timeout() {
     assert_eq!(
-        with_metrics("aegis_peer_round_trip_seconds{peer=\"2\"} 0.08"),
-        [
-            "its election timeout of 300 ms is too short for round trips of 80 ms and synced writes of 0 ms"
-        ]
+        with_metrics("aegis_peer_round_trip_seconds{peer=\"2\"} 0.5"),
+        ["its election timeout of 850 ms is too short for round trips of 500 ms"]
     );
-    assert!(with_metrics("aegis_peer_round_trip_seconds{peer=\"4\"} 0.08").is_empty());
+    assert!(with_metrics("aegis_peer_round_trip_seconds{peer=\"4\"} 0.5").is_empty());
 }
 
 #[test]

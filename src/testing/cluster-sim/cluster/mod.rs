@@ -3,6 +3,7 @@
 mod http;
 mod machines;
 mod operator;
+mod slowness;
 mod voting;
 mod waiting;
 
@@ -19,13 +20,14 @@ use crate::fact::LogLine;
 use crate::invariants::Invariants;
 pub use crate::order::AGENTS;
 use crate::trace::Trace;
+pub use crate::world::PEER_PORT;
 use crate::world::{Exit, Host, ProcessId, World};
+pub use slowness::Slowness;
 
 /// The host of the commands and of the driver's own requests.
 pub const OPERATOR: Host = 100;
 pub const CLIENTS: Host = 101;
 pub const API_PORT: u16 = 8003;
-pub const PEER_PORT: u16 = 8004;
 /// The timeout of a wait in a scenario, in virtual time.
 pub const PATIENCE: Duration = Duration::from_secs(60);
 
@@ -37,6 +39,7 @@ struct Node {
 }
 
 pub struct Cluster {
+    pub(crate) slowness: Option<Slowness>,
     pub world: World,
     pub invariants: Invariants,
     pub trace: Trace,
@@ -83,6 +86,7 @@ impl Cluster {
     #[must_use]
     pub fn init(seed: u64, nodes: u64, options: &str) -> Self {
         let mut this = Self {
+            slowness: None,
             world: World::new(seed),
             invariants: Invariants::default(),
             trace: Trace::default(),

@@ -18,6 +18,7 @@ mod meetings;
 mod results;
 mod secret_votes;
 mod seeds;
+mod slow;
 mod snapshots;
 mod support;
 mod witnesses;

@@ -35,6 +35,7 @@ pub fn calm_plan(seed: u64) -> Plan {
         restores: false,
         has_lulls: false,
         inspects_disks: false,
+        slowness: None,
         ..Plan::of(seed)
     }
 }

@@ -2,6 +2,7 @@
 
 mod core;
 pub mod disk;
+pub mod link;
 mod network;
 mod process;
 
@@ -15,7 +16,7 @@ use aegis_sim::random::Random;
 use tempfile::TempDir;
 
 use self::core::Core;
-pub use self::network::{Network, Obstacle, address};
+pub use self::network::{Network, Obstacle, PEER_PORT, address};
 pub use self::process::Exit;
 use self::process::Process;
 use crate::fact::Fact;

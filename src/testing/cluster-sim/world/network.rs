@@ -1,8 +1,7 @@
 //! Carries the bytes of all connections. A connection delays its bytes, stalls or breaks, but never loses any in the
 //! middle.
 //!
-//! Signatures in TLS vary in length. So the network decides once for all that a guest has written to a connection in one
-//! turn, and never by the number of bytes.
+//! Signatures in TLS vary in length. So the bytes of a handshake take no bandwidth, and nothing else depends on a number of bytes.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::mem;
@@ -11,10 +10,16 @@ use std::time::Duration;
 
 use aegis_sim::random::Random;
 
+use super::link::{LinkQueue, SlowLink};
 use super::{Host, ProcessId};
 use crate::order;
 use crate::protocol::{Arrival, EndId};
 
+pub const PEER_PORT: u16 = 8004;
+/// Each end has sent its signature after this many turns.
+const HANDSHAKE_TURNS: u32 = 2;
+/// A link with a bandwidth delivers its bytes in pieces of this size.
+const SEGMENT_BYTES: usize = 8 << 10;
 const DELAY_MIN: Duration = Duration::from_micros(50);
 const USUAL_DELAY_MAX: Duration = Duration::from_millis(1);
 
@@ -55,6 +60,8 @@ struct End {
     socket: Socket,
     /// The segments on their way to this end, each with its time of arrival.
     incoming: VecDeque<(Duration, Arrival)>,
+    /// The number of turns in which this end has written.
+    turns: u32,
     has_sent_all: bool,
     has_received_all: bool,
 }
@@ -71,6 +78,9 @@ pub struct Network {
     stalled: BTreeSet<EndId>,
     obstacles: Vec<Obstacle>,
     delays_max: BTreeMap<Host, Duration>,
+    links: BTreeMap<Host, SlowLink>,
+    outgoing: BTreeMap<Host, LinkQueue>,
+    incoming: BTreeMap<Host, LinkQueue>,
     delivered: Vec<(ProcessId, EndId, Arrival)>,
 }
 
@@ -86,6 +96,9 @@ impl Network {
             stalled: BTreeSet::new(),
             obstacles: Vec::new(),
             delays_max: BTreeMap::new(),
+            links: BTreeMap::new(),
+            outgoing: BTreeMap::new(),
+            incoming: BTreeMap::new(),
             delivered: Vec::new(),
         }
     }
@@ -109,6 +122,16 @@ impl Network {
     pub fn set_delay(&mut self, host: Host, longest: Option<Duration>) {
         self.delays_max
             .insert(host, longest.unwrap_or(USUAL_DELAY_MAX));
+    }
+
+    pub fn set_link(&mut self, host: Host, link: SlowLink) {
+        self.links.insert(host, link);
+    }
+
+    /// Returns the number of bytes that other nodes have sent to a host.
+    #[must_use]
+    pub fn bytes_sent_to(&self, host: Host) -> usize {
+        self.incoming.get(&host).map_or(0, |queue| queue.carried)
     }
 
     /// Breaks all connections of a host.
@@ -158,6 +181,7 @@ impl Network {
                 service,
                 socket: Socket::Unreached,
                 incoming: VecDeque::new(),
+                turns: 0,
                 has_sent_all: false,
                 has_received_all: false,
             };
@@ -230,11 +254,42 @@ impl Network {
     pub(super) fn flush(&mut self, now: Duration) {
         while let Some((id, bytes)) = self.written.pop_first() {
             if !bytes.is_empty() {
-                self.transmit(id ^ 1, Arrival::Bytes(bytes), now);
+                self.carry(id, bytes, now);
             }
             if self.ends[&id].has_sent_all {
                 self.transmit(id ^ 1, Arrival::End, now);
             }
+        }
+    }
+
+    /// Sends bytes over the links of both hosts.
+    fn carry(&mut self, from: EndId, bytes: Vec<u8>, now: Duration) {
+        if self.ends[&from].service.port() != PEER_PORT {
+            return self.transmit(from ^ 1, Arrival::Bytes(bytes), now);
+        }
+        self.end(from).turns += 1;
+        let is_counted = self.ends[&from].turns > HANDSHAKE_TURNS;
+        let hosts = [from, from ^ 1].map(|id| self.ends[&id].host);
+        let [up, down] = hosts.map(|host| self.links.get(&host).copied().unwrap_or_default());
+        let is_limited = is_counted && up.bits_per_s.or(down.bits_per_s).is_some();
+        for segment in bytes.chunks(if is_limited {
+            SEGMENT_BYTES
+        } else {
+            usize::MAX
+        }) {
+            let size = segment.len() * usize::from(is_counted);
+            let sent = self
+                .outgoing
+                .entry(hosts[0])
+                .or_default()
+                .carry(up, size, now);
+            let received = self
+                .incoming
+                .entry(hosts[1])
+                .or_default()
+                .carry(down, size, now);
+            let at = sent.max(received) + up.round_trip.max(down.round_trip) / 2;
+            self.transmit(from ^ 1, Arrival::Bytes(segment.to_vec()), at);
         }
     }
 

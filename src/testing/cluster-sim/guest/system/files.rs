@@ -32,6 +32,9 @@ extern "C" fn fsync(file: BorrowedFd<'_>) -> c_int {
     };
     let longest = longest.as_micros().try_into().unwrap();
     scheduler::sleep(Duration::from_micros(scheduler::draw(longest)));
+    if let Disk::Throttled(time) = disk() {
+        scheduler::sleep(time);
+    }
     while disk() == Disk::Stalled {
         scheduler::block(Wait::Address(stalled()), None);
     }

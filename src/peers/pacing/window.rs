@@ -1,0 +1,113 @@
+//! Decides how many bytes may be on their way over a connection.
+
+use std::collections::VecDeque;
+use std::time::Duration;
+
+/// The window is as large as the link can carry in this time. So a heartbeat waits about this long behind other data.
+const QUEUE_DELAY: Duration = Duration::from_millis(100);
+const BYTES_MIN: usize = 8 << 10;
+const BYTES_MAX: usize = 16 << 20;
+const ROUND_TRIPS_KEPT: usize = 8;
+
+pub(super) struct SendWindow {
+    bytes: usize,
+    unconfirmed: usize,
+    /// The times of the last pings that had little data ahead of them.
+    round_trips: VecDeque<Duration>,
+}
+
+impl Default for SendWindow {
+    fn default() -> Self {
+        Self {
+            bytes: 2 * BYTES_MIN,
+            unconfirmed: 0,
+            round_trips: VecDeque::new(),
+        }
+    }
+}
+
+impl SendWindow {
+    pub(super) const fn unconfirmed(&self) -> usize {
+        self.unconfirmed
+    }
+
+    pub(super) const fn room(&self) -> usize {
+        self.bytes.saturating_sub(self.unconfirmed)
+    }
+
+    pub(super) const fn needs_ping(&self) -> bool {
+        2 * self.unconfirmed >= self.bytes
+    }
+
+    pub(super) fn round_trip(&self) -> Option<Duration> {
+        self.round_trips.iter().min().copied()
+    }
+
+    pub(super) const fn send(&mut self, bytes: usize) {
+        self.unconfirmed += bytes;
+    }
+
+    /// Records the answer to a ping that has followed `bytes` bytes.
+    pub(super) fn confirm(&mut self, bytes: usize, took: Duration) {
+        // The smallest window counts too. Otherwise a route that has become longer would look like a queue for ever.
+        if bytes < BYTES_MIN || self.bytes == BYTES_MIN || self.round_trip() > Some(took) {
+            self.round_trips.push_front(took);
+            self.round_trips.truncate(ROUND_TRIPS_KEPT);
+        }
+        let delay = took.saturating_sub(self.round_trip().unwrap_or_default());
+        let fitting = self.bytes as u128 * QUEUE_DELAY.as_micros() / delay.as_micros().max(1);
+        // A window that was not used up says nothing about a larger one.
+        let growth = if self.room() == 0 { 2 } else { 1 };
+        self.bytes = usize::try_from(fitting)
+            .unwrap_or(usize::MAX)
+            .clamp(self.bytes / 2, self.bytes * growth)
+            .clamp(BYTES_MIN, BYTES_MAX);
+        self.unconfirmed -= bytes;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    /// Returns the time for which the last of many full windows occupies the link.
+    fn saturate(window: &mut SendWindow, bytes_per_s: u64, round_trip_ms: u64) -> u128 {
+        let mut delay = Duration::ZERO;
+        for _ in 0..50 {
+            let bytes = window.room();
+            window.send(bytes);
+            delay = Duration::from_micros(bytes as u64 * 1_000_000 / bytes_per_s);
+            window.confirm(bytes, delay + Duration::from_millis(round_trip_ms));
+        }
+        delay.as_millis()
+    }
+
+    #[test]
+    fn the_window_follows_the_link() {
+        let window = &mut SendWindow::default();
+        window.confirm(0, Duration::from_millis(1));
+        for (bytes_per_s, round_trip_ms) in [
+            (100_000_000, 1),
+            (125_000, 1),
+            (10_000_000, 300),
+            (1_000_000, 20),
+        ] {
+            let delay_ms = saturate(window, bytes_per_s, round_trip_ms);
+            assert!(
+                (90..=400).contains(&delay_ms),
+                "{delay_ms} ms at {bytes_per_s}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_trickle_does_not_open_the_window() {
+        let mut window = SendWindow::default();
+        let room = window.room();
+        for _ in 0..50 {
+            window.send(room / 2);
+            window.confirm(room / 2, Duration::from_millis(1));
+        }
+        assert_eq!(window.room(), room);
+    }
+}

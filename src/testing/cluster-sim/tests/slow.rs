@@ -1,0 +1,151 @@
+//! A slow cluster is slow, and never dead. All settings have their defaults.
+
+use std::time::Duration;
+
+use aegis_simulation::cluster::{Cluster, Slowness, proposal};
+use aegis_simulation::world::link::SlowLink;
+use serde_json::json;
+
+use crate::support::{begun, minutes, seconds};
+
+const LARGE_BYTES: usize = 60_000;
+
+fn submit_large(cluster: &mut Cluster, node: u64, count: usize) {
+    for _ in 0..count {
+        let mut document = proposal("Large", 86_400);
+        let noise = (0..LARGE_BYTES / 16).map(|_| format!("{:016x}", cluster.world.random.next()));
+        document["content"] = json!({"noise": String::from_iter(noise)});
+        cluster.post(node, "/proposals", &document).is(201);
+    }
+}
+
+fn term(cluster: &mut Cluster, node: u64) -> u64 {
+    cluster.status(node).unwrap()["term"].as_u64().unwrap()
+}
+
+/// No request may fail, and the leader must stay.
+#[track_caller]
+fn assert_works(cluster: &mut Cluster) {
+    let (nodes, leader) = (cluster.running(), cluster.leader());
+    let before = term(cluster, leader);
+    for node in nodes {
+        submit_large(cluster, node, 1);
+        let decided = cluster.decide(node, "Roof");
+        cluster.certified(node, &decided);
+        cluster.run_for(seconds(2));
+        cluster.get(node, &format!("/proposals/{decided}")).is(200);
+        assert!(!cluster.has_logged(node, "the leader is treated as failed"));
+    }
+    assert_eq!(term(cluster, leader), before);
+}
+
+fn await_readiness(cluster: &mut Cluster) {
+    for node in cluster.running() {
+        let is_ready =
+            |it: &mut Cluster| it.is_ready(node) && it.get(node, "/agents").status == 200;
+        let ready = cluster.within(minutes(2), |it| is_ready(it).then_some(()));
+        assert!(ready.is_some(), "node {node} is not ready");
+    }
+}
+
+fn works_with_and_without_a_node(slowness: Slowness) {
+    let cluster = &mut Cluster::with_committee();
+    cluster.slow_down(slowness);
+    cluster.start_all();
+    cluster.attest(5);
+    assert_works(cluster);
+
+    let first = cluster.leader();
+    cluster.kill(first);
+    await_readiness(cluster);
+    assert_works(cluster);
+
+    // The node that catches up is needed for a majority.
+    let second = cluster.leader();
+    submit_large(cluster, second, 20);
+    cluster.kill(second);
+    cluster.start(first);
+    await_readiness(cluster);
+    assert_works(cluster);
+
+    cluster.cli_ok(&format!("cluster transfer-leader {first}"));
+}
+
+#[test]
+fn round_trips_of_300_ms() {
+    works_with_and_without_a_node(Slowness::Distance);
+}
+
+#[test]
+fn links_of_one_megabit() {
+    works_with_and_without_a_node(Slowness::Bandwidth);
+}
+
+#[test]
+fn syncs_of_500_ms() {
+    works_with_and_without_a_node(Slowness::Disks);
+}
+
+#[test]
+fn a_node_that_catches_up_gets_each_byte_about_once() {
+    for (held, lacking, next_leader, kept_entries) in
+        [(0, 40, 1, 10_000), (25, 10, 2, 10_000), (0, 30, 1, 5)]
+    {
+        let mut cluster = Cluster::of(3);
+        cluster.keep_entries(kept_entries);
+        let cluster = &mut begun(cluster);
+        submit_large(cluster, 1, held);
+        cluster.settled();
+        cluster.kill(3);
+        submit_large(cluster, 1, lacking);
+        cluster.lead(next_leader);
+        let link = SlowLink {
+            bits_per_s: Some(1_000_000),
+            ..SlowLink::default()
+        };
+        cluster.world.network.set_link(3, link);
+        let before = cluster.world.network.bytes_sent_to(3);
+        cluster.start(3);
+        await_readiness(cluster);
+        let sent = cluster.world.network.bytes_sent_to(3) - before;
+        assert!(
+            2 * sent <= 3 * lacking * LARGE_BYTES,
+            "{sent} bytes for {lacking} proposals"
+        );
+    }
+}
+
+#[test]
+fn the_doctors_remedy_works_for_longer_round_trips() {
+    let cluster = &mut begun(Cluster::of(3));
+    let link = SlowLink {
+        round_trip: Duration::from_millis(600),
+        ..SlowLink::default()
+    };
+    for node in cluster.ids() {
+        cluster.world.network.set_link(node, link);
+    }
+    cluster.run_for(seconds(40));
+    let finding = cluster.finding("election_timeout_short").to_string();
+    let words = Vec::from_iter(finding.split(' '));
+    for advice in words
+        .windows(3)
+        .filter(|it| it[0].starts_with("`raft.") && it[1] == "to")
+    {
+        cluster.set(advice[0].trim_matches('`'), advice[2]);
+    }
+    for node in cluster.ids() {
+        cluster.kill(node);
+    }
+    cluster.start_all();
+    for node in cluster.ids() {
+        cluster.decide(node, "Roof");
+    }
+    cluster.run_for(seconds(20));
+    assert!(
+        !cluster
+            .doctor()
+            .to_string()
+            .contains("election_timeout_short")
+    );
+}
