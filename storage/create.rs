@@ -44,7 +44,7 @@ impl CreateError {
 
 /// Creates an empty data folder.
 pub(crate) fn create(dir: &Path, identity: &Identity) -> Result<(), CreateError> {
-    let folder = NewFolder::begin(dir)?;
+    let folder = NewFolder::begin(dir, 0)?;
     folder.create_database(identity)?;
     NewFolder::complete(&folder.layout)
 }
@@ -56,8 +56,8 @@ pub(crate) struct NewFolder {
 }
 
 impl NewFolder {
-    /// Begins to create a data folder. Fails if the folder is not empty.
-    pub(crate) fn begin(dir: &Path) -> Result<Self, CreateError> {
+    /// Begins to create a data folder, whose log must reach `last_batch`. Fails if the folder is not empty.
+    pub(crate) fn begin(dir: &Path, last_batch: u64) -> Result<Self, CreateError> {
         if !is_empty_dir(dir).map_err(CreateError::io(dir))? {
             return Err(CreateError::NotEmpty {
                 dir: dir.to_owned(),
@@ -87,7 +87,7 @@ impl NewFolder {
         let snapshots = layout.snapshots();
         create_private_dir(&snapshots).map_err(CreateError::io(&snapshots))?;
         let watermark = layout.watermark();
-        Watermark::create(&watermark).map_err(CreateError::io(&watermark))?;
+        Watermark::create(&watermark, last_batch).map_err(CreateError::io(&watermark))?;
         Ok(Self {
             layout,
             lock: Arc::new(lock),

@@ -47,6 +47,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
 mod applied;
+mod batch_end;
 mod clean;
 mod codec;
 mod committee;
@@ -54,8 +55,10 @@ mod compression;
 mod create;
 mod database;
 mod encryption;
+mod engine_files;
 mod fatal;
 mod files;
+mod fragments;
 mod generation;
 mod identity;
 mod key_span;
@@ -88,7 +91,7 @@ pub use fatal::{EXIT_CODE, FatalError, FatalHook, Stopped};
 pub use files::is_empty_dir;
 pub use identity::Identity;
 pub use log::{LogBounds, LogRecord, ReadLogError};
-pub use open::OpenError;
+pub use open::{CheckedFolder, OpenError};
 pub use options::{AppliedReport, StoreObserver, StoreOptions, SyncedReport};
 pub use snapshot::{
     BadSnapshot, Chunk, InstallError, ReceiveError, RestoreError, SaveError, SnapshotDir,

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
-use rocksdb::{DBRecoveryMode, ErrorKind};
+use rocksdb::ErrorKind;
 
 use crate::codec::{self, DecodeError, FORMAT, GenerationRecord, Purged, key};
 use crate::committee::{self, CommitteeReadError};
@@ -21,11 +21,11 @@ use crate::log_reader::check_end;
 use crate::options::StoreOptions;
 use crate::schema::{COMMITTEE, Db, FamilyKind, META, Tuning};
 use crate::space::{Ballast, SpaceMonitor};
-use crate::torn::{TrimmedFiles, has_wal, is_hole};
+use crate::torn::LogSurvey;
 use crate::watermark::Watermark;
 use crate::zstd_mark::ZstdMark;
 
-/// Why a data folder was not opened. The folder was not changed, except that RocksDB may have replayed its log.
+/// Why a data folder was not opened. A folder that fails a check stays as it was.
 #[derive(Debug, thiserror::Error)]
 pub enum OpenError {
     /// The folder has no data.
@@ -192,7 +192,7 @@ impl From<CommitteeReadError> for OpenError {
     }
 }
 
-/// A data folder that has passed every check.
+/// The open database of a folder, and the positions in it.
 pub(crate) struct OpenedFolder {
     pub(crate) layout: Layout,
     pub(crate) database: Arc<Database>,
@@ -202,49 +202,100 @@ pub(crate) struct OpenedFolder {
     pub(crate) committed: Option<Bytes>,
     pub(crate) watermark: Watermark,
     pub(crate) batch: u64,
-    pub(crate) space: SpaceMonitor,
 }
 
-pub(crate) fn open(dir: &Path, options: &StoreOptions) -> Result<OpenedFolder, OpenError> {
-    let layout = Layout::new(dir);
-    let missing = !layout.db().is_dir() && !layout.incomplete().exists();
-    if missing {
-        return Err(OpenError::Missing {
-            dir: dir.to_owned(),
+/// A locked data folder that has passed every check, and has not been changed yet.
+pub struct CheckedFolder {
+    folder: LockedFolder,
+    identity: Identity,
+}
+
+struct LockedFolder {
+    layout: Layout,
+    options: StoreOptions,
+    lock: Arc<FolderLock>,
+    survey: LogSurvey,
+}
+
+#[derive(Clone, Copy)]
+enum EngineAccess {
+    /// RocksDB replays its log into memory only.
+    Read,
+    Write,
+}
+
+impl CheckedFolder {
+    pub fn check(dir: &Path, options: &StoreOptions) -> Result<Self, OpenError> {
+        let layout = Layout::new(dir);
+        let lock = Arc::new(lock(&layout)?);
+        check_marks(&layout)?;
+        let db = layout.db();
+        let folder = LockedFolder {
+            survey: LogSurvey::take(&db).map_err(OpenError::io(&db))?,
+            options: options.clone(),
+            layout,
+            lock,
+        };
+        let identity = folder.survey.while_cut(|| {
+            let database = check(&folder, EngineAccess::Read)?.database;
+            check_committee(&database).map(|()| database.identity)
         });
+        let identity = identity.map_err(OpenError::io(&db))??;
+        Ok(Self { folder, identity })
     }
-    let lock = FolderLock::take(&layout.lock()).map_err(|error| match error {
-        TryLockError::WouldBlock => OpenError::Locked {
-            dir: dir.to_owned(),
-        },
-        TryLockError::Error(source) => OpenError::Io {
-            path: layout.lock(),
-            source,
-        },
-    })?;
-    check_marks(&layout)?;
-    let space = SpaceMonitor::new(dir.to_owned(), options.free_floor_bytes);
-    let ballast = Ballast::new(&layout.ballast(), options.ballast_bytes);
-    if space.space().map_err(OpenError::io(dir))?.below_floor {
-        ballast
-            .release()
-            .map_err(OpenError::io(&layout.ballast()))?;
+
+    #[must_use]
+    pub const fn identity(&self) -> &Identity {
+        &self.identity
     }
-    let database = open_database(&layout, options, lock)?;
-    let generation = read_generation(&database)?;
-    drop_other_generations(&layout, &database, generation.number)?;
-    let opened = check(layout, database, generation, options, space)?;
-    add_committee(&opened.database)?;
-    committee::visit(&opened.database, &[], |_, _| {})?;
-    // The node can run without the ballast file, which is needed only when the disk is full.
-    if let Err(error) = ballast.take(&opened.space) {
-        tracing::warn!(
-            path = %opened.layout.ballast().display(),
-            %error,
-            "cannot create the ballast file"
-        );
+
+    pub(crate) const fn options(&self) -> &StoreOptions {
+        &self.folder.options
     }
-    Ok(opened)
+
+    pub(crate) fn open(&self) -> Result<(OpenedFolder, SpaceMonitor), OpenError> {
+        let LockedFolder {
+            layout,
+            options,
+            survey,
+            ..
+        } = &self.folder;
+        let dir = &layout.dir;
+        let space = SpaceMonitor::new(dir.to_owned(), options.free_floor_bytes);
+        let ballast = Ballast::new(&layout.ballast(), options.ballast_bytes);
+        if space.space().map_err(OpenError::io(dir))?.below_floor {
+            ballast
+                .release()
+                .map_err(OpenError::io(&layout.ballast()))?;
+        }
+        if let Some((path, offset)) = &survey.damage {
+            tracing::warn!(
+                path = %path.display(), offset,
+                "dropping the incomplete end of the log, which was not synced before a crash"
+            );
+        }
+        survey.cut().map_err(OpenError::io(&layout.db()))?;
+        let opened = check(&self.folder, EngineAccess::Write)?;
+        drop_other_generations(layout, &opened.database, opened.generation.number())?;
+        add_committee(&opened.database)?;
+        // The node can run without the ballast file, which is needed only when the disk is full.
+        if let Err(error) = ballast.take(&space) {
+            tracing::warn!(path = %layout.ballast().display(), %error, "cannot create the ballast file");
+        }
+        Ok((opened, space))
+    }
+}
+
+fn lock(layout: &Layout) -> Result<FolderLock, OpenError> {
+    let dir = layout.dir.clone();
+    let exists = |path: PathBuf| path.try_exists().map_err(OpenError::io(&path));
+    if !exists(layout.db())? && !exists(layout.incomplete())? {
+        return Err(OpenError::Missing { dir });
+    }
+    FolderLock::take(&layout.lock()).map_err(|error| match error {
+        TryLockError::WouldBlock => OpenError::Locked { dir },
+        TryLockError::Error(source) => OpenError::io(&layout.lock())(source),
+    })
 }
 
 fn check_marks(layout: &Layout) -> Result<(), OpenError> {
@@ -267,17 +318,10 @@ fn check_marks(layout: &Layout) -> Result<(), OpenError> {
     Ok(())
 }
 
-fn open_database(
-    layout: &Layout,
-    options: &StoreOptions,
-    lock: FolderLock,
-) -> Result<Arc<Database>, OpenError> {
-    let tuning = Tuning::new(options, layout.zstd().exists());
-    let dir = layout.db();
-    let db = match open_engine(&dir, &tuning) {
-        Err(OpenError::Corrupt { reason }) => open_trimmed(&dir, &tuning, reason)?,
-        opened => opened?,
-    };
+fn open_database(folder: &LockedFolder, access: EngineAccess) -> Result<Arc<Database>, OpenError> {
+    let layout = &folder.layout;
+    let tuning = Tuning::new(&folder.options, layout.zstd().exists());
+    let db = open_engine(folder, &tuning, access)?;
     if db.cf_handle(META).is_none() {
         return Err(OpenError::MissingRecord { record: META });
     }
@@ -295,13 +339,18 @@ fn open_database(
         zstd_mark: ZstdMark::new(layout.zstd()),
         identity,
         fatal: OnceLock::new(),
-        _lock: Arc::new(lock),
+        _lock: Arc::clone(&folder.lock),
     }))
 }
 
-fn open_engine(dir: &Path, tuning: &Tuning) -> Result<Db, OpenError> {
+fn open_engine(
+    folder: &LockedFolder,
+    tuning: &Tuning,
+    access: EngineAccess,
+) -> Result<Db, OpenError> {
+    let dir = &folder.layout.db();
     // RocksDB cannot look for holes without any file. The watermark then shows whether writes are missing.
-    let mut settings = match has_wal(dir).map_err(OpenError::io(dir))? {
+    let settings = match folder.survey.has_wal {
         true => tuning.database_that_finds_holes()?,
         false => tuning.database(),
     };
@@ -309,34 +358,13 @@ fn open_engine(dir: &Path, tuning: &Tuning) -> Result<Db, OpenError> {
     if let Some(name) = names.iter().find(|name| FamilyKind::parse(name).is_none()) {
         return Err(OpenError::UnknownColumn { name: name.clone() });
     }
-    let descriptors = || names.iter().map(|name| tuning.descriptor(name));
-    match Db::open_cf_descriptors(&settings, dir, descriptors()) {
-        // A sync begins with the older file, so nothing behind the hole was acknowledged.
-        Err(reason) if is_hole(&reason) => {
-            tracing::warn!(%reason, "the log has a hole, as a power loss leaves it; dropping the writes behind it");
-            settings.set_wal_recovery_mode(DBRecoveryMode::PointInTime);
-            Ok(Db::open_cf_descriptors(&settings, dir, descriptors())?)
+    let descriptors = names.iter().map(|name| tuning.descriptor(name));
+    Ok(match access {
+        EngineAccess::Read => {
+            Db::open_cf_descriptors_read_only(&settings, dir, descriptors, false)?
         }
-        opened => Ok(opened?),
-    }
-}
-
-/// Opens a database that RocksDB reports as damaged a second time, after removing the zeros that a power loss may have
-/// left at the ends of its files.
-fn open_trimmed(dir: &Path, tuning: &Tuning, reason: String) -> Result<Db, OpenError> {
-    let Some(trimmed) = TrimmedFiles::cut(dir).map_err(OpenError::io(dir))? else {
-        return Err(OpenError::Corrupt { reason });
-    };
-    let opened = open_engine(dir, tuning);
-    if opened.is_ok() {
-        tracing::warn!(
-            %reason,
-            "removed a half-written record and zeros from the end of the log, as a power loss leaves them"
-        );
-    } else {
-        trimmed.undo().map_err(OpenError::io(dir))?;
-    }
-    opened
+        EngineAccess::Write => Db::open_cf_descriptors(&settings, dir, descriptors)?,
+    })
 }
 
 /// Reads a record of `meta`.
@@ -387,16 +415,12 @@ fn drop_other_generations(
     Ok(())
 }
 
-fn check(
-    layout: Layout,
-    database: Arc<Database>,
-    record: GenerationRecord,
-    options: &StoreOptions,
-    space: SpaceMonitor,
-) -> Result<OpenedFolder, OpenError> {
+fn check(folder: &LockedFolder, access: EngineAccess) -> Result<OpenedFolder, OpenError> {
+    let database = open_database(folder, access)?;
+    let record = read_generation(&database)?;
     let db = &database.db;
     let batch = require(db, "batch", key::BATCH, codec::decode_number)?;
-    let watermark = check_watermark(&layout, batch)?;
+    let watermark = check_synced(folder, batch)?;
     let vote = read(db, "vote", key::VOTE, |value| Ok(opaque(value)))?;
     let committed = read(db, "committed", key::COMMITTED, |value| Ok(opaque(value)))?;
     let purged = read(db, "purged", key::PURGED, codec::decode_purged)?;
@@ -412,26 +436,33 @@ fn check(
     let next = check_end(&database, first, applied)?;
     check_applied(applied, &record, purged.as_ref(), next)?;
     Ok(OpenedFolder {
-        layout,
+        layout: folder.layout.clone(),
         generation: Arc::new(generation),
-        log: LogTail::new(purged, first..next, options.log_tail_bytes),
+        log: LogTail::new(purged, first..next, folder.options.log_tail_bytes),
         vote,
         committed,
         watermark,
         batch,
-        space,
         database,
     })
 }
 
-fn check_watermark(layout: &Layout, recovered: u64) -> Result<Watermark, OpenError> {
-    let path = layout.watermark();
+/// Checks that the log reaches every batch that is known to be synced.
+fn check_synced(folder: &LockedFolder, recovered: u64) -> Result<Watermark, OpenError> {
+    let path = folder.layout.watermark();
     let (watermark, synced) = Watermark::open(&path).map_err(OpenError::io(&path))?;
     let synced = synced.ok_or(OpenError::WatermarkDamaged { path })?;
-    if synced > recovered {
-        return Err(OpenError::SyncedWriteMissing { synced, recovered });
+    let synced = synced.max(folder.survey.synced);
+    match &folder.survey.damage {
+        _ if synced <= recovered => Ok(watermark),
+        None => Err(OpenError::SyncedWriteMissing { synced, recovered }),
+        Some((path, offset)) => Err(OpenError::Corrupt {
+            reason: format!(
+                "{} does not match its checksum at byte {offset}, and acknowledged writes are lost",
+                path.display()
+            ),
+        }),
     }
-    Ok(watermark)
 }
 
 /// Checks that the applied position is between the last purged entry and the last entry of the log. The applied
@@ -459,19 +490,27 @@ fn check_applied(
     Ok(())
 }
 
-/// Adds the column family for committee records to a folder from a version without committees. If the folder once had
-/// this column family and has lost it, opening fails instead, because the seat no longer knows what it has signed.
+/// Fails if the committee records are damaged or lost, because the seat no longer knows what it has signed.
+fn check_committee(database: &Database) -> Result<(), OpenError> {
+    let db = &database.db;
+    if db.cf_handle(COMMITTEE).is_some() {
+        return Ok(committee::visit(database, &[], |_, _| {})?);
+    }
+    match db.get_pinned_cf(&database.meta(), key::COMMITTEE)? {
+        Some(_) => Err(OpenError::MissingRecord { record: COMMITTEE }),
+        None => Ok(()),
+    }
+}
+
+/// Adds the column family for committee records to a folder from a version without committees.
 fn add_committee(database: &Database) -> Result<(), OpenError> {
     let db = &database.db;
     let meta = database.meta();
-    let has_column = db.cf_handle(COMMITTEE).is_some();
     if db.get_pinned_cf(&meta, key::COMMITTEE)?.is_some() {
-        return has_column
-            .then_some(())
-            .ok_or(OpenError::MissingRecord { record: COMMITTEE });
+        return Ok(());
     }
     // An earlier start may have created the column family and crashed before it wrote the key `COMMITTEE`.
-    if !has_column {
+    if db.cf_handle(COMMITTEE).is_none() {
         db.create_cf(COMMITTEE, &database.tuning.column(COMMITTEE))?;
     }
     Ok(db.put_cf_opt(&meta, key::COMMITTEE, [], &synced())?)

@@ -159,10 +159,8 @@ impl Tuning {
     }
 
     fn tune(&self, mut database: rocksdb::Options) -> rocksdb::Options {
-        // A crash may leave a half-written record at the end of the log, which is ignored. If any other record does not
-        // match its checksum, opening fails. In its default mode, RocksDB would silently drop all records after a
-        // flipped bit.
-        database.set_wal_recovery_mode(DBRecoveryMode::TolerateCorruptedTailRecords);
+        // RocksDB silently drops all records behind the first damage. A start checks that none of them was synced.
+        database.set_wal_recovery_mode(DBRecoveryMode::PointInTime);
         database.set_track_and_verify_wals_in_manifest(true);
         database.set_paranoid_checks(true);
         database.set_max_total_wal_size(self.wal_bytes);

@@ -23,7 +23,7 @@ use crate::generation::Generation;
 use crate::identity::Identity;
 use crate::log::{LogBounds, LogRecord, ReadLogError};
 use crate::log_reader;
-use crate::open::{OpenError, OpenedFolder, open};
+use crate::open::{CheckedFolder, OpenError, OpenedFolder};
 use crate::options::{StoreObserver, StoreOptions};
 use crate::schema::{COMMITTEE, Family, LOG};
 use crate::snapshot::estimate::STORED_BYTES;
@@ -69,6 +69,12 @@ impl Store {
     /// Opens a data folder and checks it. The duration depends on the size of the log and of the committee records, but
     /// not on the size of the tables.
     pub fn open(dir: &Path, options: &StoreOptions) -> Result<Self, OpenError> {
+        Self::open_checked(CheckedFolder::check(dir, options)?)
+    }
+
+    /// Opens a folder for writing. This replays RocksDB's log into new files.
+    pub fn open_checked(folder: CheckedFolder) -> Result<Self, OpenError> {
+        let (opened, space) = folder.open()?;
         let OpenedFolder {
             layout,
             database,
@@ -78,10 +84,10 @@ impl Store {
             committed,
             watermark,
             batch,
-            space,
-        } = open(dir, options)?;
+        } = opened;
+        let (dir, options) = (layout.dir.clone(), folder.options());
         let io = |source| OpenError::Io {
-            path: dir.to_owned(),
+            path: dir.clone(),
             source,
         };
         let space = Arc::new(space);

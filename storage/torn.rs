@@ -1,134 +1,120 @@
-//! Repairs RocksDB's write-ahead log and manifest after a power loss.
+//! Finds out what a power loss has done to RocksDB's write-ahead log and manifest.
 //!
-//! RocksDB accepts a half-written record only at the end of a file. But a file system such as ext4 may have extended
-//! the file before the data were written. The record is then followed by zeros, and RocksDB reports the file as
-//! damaged. After the zeros are removed, RocksDB finds the end of the log. The [watermark](crate::watermark) then shows
-//! whether the log still has all synced writes.
+//! A disk writes unsynced pages in any order, so intact records can follow a lost one. RocksDB replays the log up to the
+//! first damage. That loses nothing if it reaches every batch that is known to be synced, either from the
+//! [watermark](crate::watermark) or from [a later batch](crate::batch_end).
 
-use std::fs::{self, File};
-use std::io::{self, Read as _};
+use std::fs::File;
+use std::io::{self, Read as _, Seek as _, SeekFrom};
+use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 
-/// No record crosses the end of a block.
-const BLOCK_BYTES: u64 = 32 << 10;
-/// A record begins with its checksum (4 bytes), the length of its data (2) and its type (1).
-const HEADER_BYTES: usize = 7;
-const CHECKSUM_MASK: u32 = 0xa282_ead8;
+use crate::batch_end;
+use crate::engine_files::{manifest, wal_files};
+use crate::fragments::{BLOCK_BYTES, FilePart, visit_parts};
 
-/// The files whose trailing zeros were removed, with their former lengths.
-pub(crate) struct TrimmedFiles(Vec<(File, u64)>);
+/// A disk writes at least this many bytes at once.
+const SECTOR_BYTES: u64 = 512;
 
-impl TrimmedFiles {
-    /// Returns `None` if no file has such zeros.
-    pub(crate) fn cut(db: &Path) -> io::Result<Option<Self>> {
-        let mut trimmed = Vec::new();
-        for path in files(db, |name| is_wal(name) || name.starts_with("MANIFEST-"))? {
-            let file = File::options().read(true).write(true).open(path)?;
-            let len = file.metadata()?.len();
-            let end = end_of_data(&file, len)?;
-            if end < len {
-                file.set_len(end)?;
-                trimmed.push((file, len));
+#[derive(Default)]
+pub(crate) struct LogSurvey {
+    pub(crate) has_wal: bool,
+    /// The last batch that a later one shows to be synced.
+    pub(crate) synced: u64,
+    /// The file and the offset of the first damage in the write-ahead log.
+    pub(crate) damage: Option<(PathBuf, u64)>,
+    /// The files in which RocksDB would not stop at the damage, and the lengths with which it does.
+    cuts: Vec<(PathBuf, u64)>,
+}
+
+impl LogSurvey {
+    pub(crate) fn take(db: &Path) -> io::Result<Self> {
+        let mut survey = Self::default();
+        for path in wal_files(db)?.values() {
+            survey.has_wal = true;
+            survey.read_wal(path)?;
+        }
+        survey.read_manifest(manifest(db)?)?;
+        Ok(survey)
+    }
+
+    fn read_wal(&mut self, path: &Path) -> io::Result<()> {
+        let (mut damage, mut record_end) = (None, Vec::new());
+        let (mut is_skipping, mut is_overlooked) = (false, false);
+        visit_parts(File::open(path)?, |at, part| {
+            if is_skipping && at % BLOCK_BYTES == 0 && !part.looks_unused() {
+                is_skipping = false;
+                is_overlooked = matches!(&part, FilePart::Intact(next) if next.begins_record());
             }
+            let FilePart::Intact(fragment) = part else {
+                is_skipping |= damage.is_none() && part.looks_unused();
+                damage.get_or_insert(at);
+                return record_end.clear();
+            };
+            let data = fragment.data;
+            record_end.extend_from_slice(&data[data.len().saturating_sub(batch_end::BYTES)..]);
+            if fragment.ends_record() {
+                self.synced = self
+                    .synced
+                    .max(batch_end::synced_before(&record_end).unwrap_or(0));
+                record_end.clear();
+            }
+        })?;
+        if let Some(at) = damage {
+            self.damage.get_or_insert((path.to_owned(), at));
+            // One byte of the damage stays, so that RocksDB does not go on with the next file.
+            self.cuts
+                .extend(is_overlooked.then(|| (path.to_owned(), at + 1)));
         }
-        Ok((!trimmed.is_empty()).then_some(Self(trimmed)))
+        Ok(())
     }
 
-    /// Adds the removed zeros again.
-    pub(crate) fn undo(&self) -> io::Result<()> {
-        self.0.iter().try_for_each(|(file, len)| file.set_len(*len))
+    /// Each change of the manifest is synced before the next, and no watermark covers it. So only its last record is
+    /// given up, and only if a part of it was never written.
+    fn read_manifest(&mut self, path: PathBuf) -> io::Result<()> {
+        let (mut damage, mut is_torn) = (None, false);
+        visit_parts(File::open(&path)?, |at, part| match part {
+            FilePart::Damaged(bytes) if damage.is_none() => {
+                (damage, is_torn) = (Some(at), has_unwritten_part(at, bytes));
+            }
+            FilePart::Intact(next) if next.begins_record() => is_torn = false,
+            _ => {}
+        })?;
+        self.cuts
+            .extend(damage.filter(|_| is_torn).map(|at| (path, at)));
+        Ok(())
     }
-}
 
-pub(crate) fn has_wal(db: &Path) -> io::Result<bool> {
-    Ok(!files(db, is_wal)?.is_empty())
-}
+    /// Prepares the files for RocksDB. Most damage needs no cut.
+    pub(crate) fn cut(&self) -> io::Result<()> {
+        let mut cuts = self.cuts.iter();
+        cuts.try_for_each(|(path, len)| File::options().write(true).open(path)?.set_len(*len))
+    }
 
-/// Returns true if a file of the write-ahead log has lost its end, although the next file exists.
-pub(crate) fn is_hole(error: &rocksdb::Error) -> bool {
-    let text = error.as_ref();
-    text.contains("Mismatched last sequence number") || text.contains("Mismatched size of the WAL")
-}
-
-fn is_wal(name: &str) -> bool {
-    name.strip_suffix(".log")
-        .is_some_and(|number| number.parse::<u64>().is_ok())
-}
-
-fn files(db: &Path, chosen: fn(&str) -> bool) -> io::Result<Vec<PathBuf>> {
-    let mut files = Vec::new();
-    for entry in fs::read_dir(db)? {
-        let entry = entry?;
-        if entry.file_name().to_str().is_some_and(chosen) {
-            files.push(entry.path());
+    /// Cuts the files only while `read` runs.
+    pub(crate) fn while_cut<T>(&self, read: impl FnOnce() -> T) -> io::Result<T> {
+        let mut ends = Vec::new();
+        for (path, len) in &self.cuts {
+            let (mut file, mut end) = (
+                File::options().read(true).write(true).open(path)?,
+                Vec::new(),
+            );
+            file.seek(SeekFrom::Start(*len))?;
+            file.read_to_end(&mut end)?;
+            ends.push((file, *len, end));
         }
-    }
-    Ok(files)
-}
-
-/// Returns the offset after the last byte that is not zero or belongs to a complete record.
-fn end_of_data(file: &File, len: u64) -> io::Result<u64> {
-    let mut end = 0;
-    for number in 0..len.div_ceil(BLOCK_BYTES) {
-        let mut block = Vec::new();
-        file.take(BLOCK_BYTES).read_to_end(&mut block)?;
-        if let Some(last) = block.iter().rposition(|byte| *byte != 0) {
-            end = number * BLOCK_BYTES + end_of_records(&block).max(last + 1) as u64;
+        let result = self.cut().map(|()| read());
+        for (file, len, end) in ends {
+            file.write_all_at(&end, len)?;
+            file.sync_data()?;
         }
+        result
     }
-    Ok(end)
 }
 
-fn end_of_records(block: &[u8]) -> usize {
-    let mut end = 0;
-    while let Some(len) = len_of_first_record(&block[end..]) {
-        end += len;
-    }
-    end
-}
-
-/// Returns `None` unless the record matches its checksum.
-fn len_of_first_record(bytes: &[u8]) -> Option<usize> {
-    let (checksum, rest) = bytes.split_first_chunk()?;
-    let (len, rest) = rest.split_first_chunk()?;
-    let len = usize::from(u16::from_le_bytes(*len));
-    let type_and_data = rest.get(..=len)?;
-    let expected = crc32c::crc32c(type_and_data)
-        .rotate_right(15)
-        .wrapping_add(CHECKSUM_MASK);
-    (expected.to_le_bytes() == *checksum).then_some(HEADER_BYTES + len)
-}
-
-#[cfg(test)]
-mod tests {
-    use proptest::prelude::*;
-
-    use super::*;
-
-    #[test]
-    fn a_complete_record_keeps_its_own_zeros() {
-        let dir = tempfile::tempdir().unwrap();
-        let db = crate::schema::Db::open_default(dir.path()).unwrap();
-        db.put("key", vec![0; 100_000]).unwrap();
-        drop(db);
-        let wal = files(dir.path(), is_wal).unwrap().remove(0);
-        let written = fs::read(&wal).unwrap();
-        fs::write(&wal, [&written[..], &[0; 50_000]].concat()).unwrap();
-        TrimmedFiles::cut(dir.path()).unwrap();
-        assert!(fs::read(&wal).unwrap() == written);
-    }
-
-    proptest! {
-        #[test]
-        fn only_zeros_are_removed_and_they_can_be_restored(data: Vec<u8>, zeros in 1..70_000usize) {
-            let dir = tempfile::tempdir().unwrap();
-            let path = dir.path().join("MANIFEST-000011");
-            let before = [&data[..], &vec![0; zeros]].concat();
-            fs::write(&path, &before).unwrap();
-            let trimmed = TrimmedFiles::cut(dir.path()).unwrap().unwrap();
-            prop_assert!(data.starts_with(&fs::read(&path).unwrap()));
-            trimmed.undo().unwrap();
-            prop_assert!(fs::read(&path).unwrap() == before);
-        }
-    }
+/// Returns true if the bytes at this offset end with a zero, or have only zeros in one of their sectors.
+fn has_unwritten_part(at: u64, bytes: &[u8]) -> bool {
+    let placed = Vec::from_iter((at..).zip(bytes));
+    let mut sectors = placed.chunk_by(|_, (next, _)| next % SECTOR_BYTES != 0);
+    bytes.ends_with(&[0]) || sectors.any(|sector| sector.iter().all(|(_, byte)| **byte == 0))
 }

@@ -24,11 +24,11 @@ pub(crate) struct Watermark {
 }
 
 impl Watermark {
-    /// Creates the file durably, with batch 0 in both slots.
-    pub(crate) fn create(path: &Path) -> io::Result<()> {
+    /// Creates the file durably, with this batch in both slots.
+    pub(crate) fn create(path: &Path, batch: u64) -> io::Result<()> {
         let file = private_file().create_new(true).open(path)?;
         for slot in 0..2 {
-            file.write_all_at(&encode(0), slot * SLOT_SPACING)?;
+            file.write_all_at(&encode(batch), slot * SLOT_SPACING)?;
         }
         file.sync_all()
     }
@@ -76,7 +76,7 @@ mod tests {
     fn a_torn_write_keeps_the_previous_number() {
         let dir = tempfile::tempdir().unwrap();
         let path = dir.path().join("synced");
-        Watermark::create(&path).unwrap();
+        Watermark::create(&path, 0).unwrap();
         let (watermark, batch) = Watermark::open(&path).unwrap();
         assert_eq!(batch, Some(0));
         for batch in 1..=5 {

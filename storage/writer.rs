@@ -25,6 +25,7 @@ use std::time::Instant;
 use bytes::Bytes;
 use rocksdb::{WriteBatch, WriteOptions};
 
+use crate::batch_end;
 use crate::codec::{self, key};
 use crate::committee::{self, CommitteeWrite};
 use crate::database::Database;
@@ -450,9 +451,12 @@ fn panic_message(panic: &(dyn Any + Send)) -> String {
 /// Writes until the queue is closed. `taken` has the items of the current round.
 fn write_all(mut parts: WriterParts, taken: &mut Vec<WriterItem>) -> Result<(), FatalError> {
     let mut value = Vec::new();
+    // RocksDB has made everything durable that it found at the start.
+    let mut synced = parts.batch;
     while let Some(ticket) = parts.queue.take(taken) {
         parts.batch += 1;
-        let batch = encode(&parts.database, taken, parts.batch, &mut value);
+        let mut batch = encode(&parts.database, taken, &mut value);
+        batch_end::write(&mut batch, &parts.database.meta(), parts.batch, synced);
         let bytes = batch.size_in_bytes();
         parts
             .database
@@ -461,6 +465,7 @@ fn write_all(mut parts: WriterParts, taken: &mut Vec<WriterItem>) -> Result<(), 
         parts.queue.publish_written(ticket);
         if taken.iter().any(WriterItem::needs_sync) {
             sync(&parts, taken, bytes)?;
+            synced = parts.batch;
         }
         for done in taken.drain(..).filter_map(WriterItem::into_done) {
             done(Ok(()));
@@ -490,13 +495,8 @@ fn sync(parts: &WriterParts, items: &[WriterItem], bytes: usize) -> Result<(), F
     Ok(())
 }
 
-/// Encodes all items and the batch's number as one RocksDB batch.
-fn encode(
-    database: &Database,
-    items: &[WriterItem],
-    number: u64,
-    value: &mut Vec<u8>,
-) -> WriteBatch {
+/// Encodes all items as one RocksDB batch.
+fn encode(database: &Database, items: &[WriterItem], value: &mut Vec<u8>) -> WriteBatch {
     let log = database.log();
     let meta = database.meta();
     let committee = database.committee();
@@ -543,6 +543,5 @@ fn encode(
             WriterItem::Committed { committed } => batch.put_cf(&meta, key::COMMITTED, committed),
         }
     }
-    batch.put_cf(&meta, key::BATCH, codec::encode_number(number));
     batch
 }

@@ -4,7 +4,7 @@ use std::path::Path;
 
 use aegis_config::{Config, DiskEncryptionPolicy, StorageConfig};
 use aegis_ledger::Genesis;
-use aegis_storage::{DiskEncryption, Store};
+use aegis_storage::{CheckedFolder, DiskEncryption, Store};
 use anyhow::{Context, Result, bail, ensure};
 
 use crate::observe::metrics::Observers;
@@ -17,11 +17,10 @@ pub(crate) fn open_store(
     observers: &Observers,
 ) -> Result<Store> {
     let dir = &config.storage.dir;
-    check_store(dir)?;
     let options = storage_options(&config.storage, observers);
-    let store = Store::open(dir, &options)
-        .with_context(|| format!("cannot open the data folder {}", dir.display()))?;
-    let identity = store.identity();
+    let failed = || format!("cannot open the data folder {}", dir.display());
+    let folder = CheckedFolder::check(dir, &options).with_context(failed)?;
+    let identity = folder.identity();
     if identity.cluster_id != genesis.cluster_id() {
         bail!(
             "{} has data of cluster {}, but the genesis document belongs to cluster {}",
@@ -38,7 +37,7 @@ pub(crate) fn open_store(
             config.node.id
         );
     }
-    Ok(store)
+    Store::open_checked(folder).with_context(failed)
 }
 
 /// Fails if there is no data folder. A node never creates its own: after losing the old one, it could vote again in a

@@ -17,7 +17,7 @@ use tokio::sync::watch;
 use super::admission::AdmissionControl;
 use super::backend::{BackendParts, NodeBackend, Writes};
 use super::connections::Connections;
-use super::data_folder::{disk_encryption, open_store};
+use super::data_folder::{check_store, disk_encryption, open_store};
 use super::founders::{FoundingRole, found_cluster, founders};
 use super::renewal::Renewal;
 use super::replica::LedgerReplica;
@@ -46,8 +46,9 @@ pub async fn start(
 ) -> Result<Node> {
     let (setup, credentials) = NodeSetup::read(config, metrics, traces)?;
     let config = &setup.config;
-    let store = open_store(config, &setup.genesis, &setup.observers)?;
+    check_store(&config.storage.dir)?;
     let disk_encryption = disk_encryption(&config.storage)?;
+    let store = open_store(config, &setup.genesis, &setup.observers)?;
     let connections = Connections::new(&setup, &store, credentials)?;
 
     let replica = LedgerReplica::start(&setup, store, &connections, admitting).await?;

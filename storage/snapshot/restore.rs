@@ -18,6 +18,9 @@ use crate::identity::Identity;
 use crate::state::{CommitError, StateBatch};
 use crate::view::LiveTables;
 
+/// The last write of a restore has a number, so that the watermark shows its loss.
+const LAST_BATCH: u64 = 1;
+
 /// Why a data folder was not restored.
 #[derive(Debug, thiserror::Error)]
 pub enum RestoreError {
@@ -72,7 +75,7 @@ pub fn restore(
             given: identity.incarnation,
         });
     }
-    let folder = NewFolder::begin(dir)?;
+    let folder = NewFolder::begin(dir, LAST_BATCH)?;
     let database = Arc::new(folder.create_database(identity)?);
     let generation =
         Generation::of(Arc::clone(&database), 0).expect("a new folder has generation zero");
@@ -89,6 +92,7 @@ pub fn restore(
     let mut batch = StateBatch::new(&generation, &changes, applied)?.into_batch();
     batch.put_cf(&meta, key::GENERATION, codec::encode_generation(&record));
     batch.put_cf(&meta, key::PURGED, codec::encode_purged(index, purged));
+    batch.put_cf(&meta, key::BATCH, codec::encode_number(LAST_BATCH));
     database.write(&batch, synced())?;
     NewFolder::complete(&folder.layout)?;
     Ok(info)

@@ -124,11 +124,8 @@ fn a_flipped_bit_in_the_write_ahead_log_prevents_opening() {
     let wal = folder.db_files("log").pop().unwrap();
     let middle = fs::read(&wal).unwrap().len() / 2;
     flip(&wal, middle);
-    let outcome = folder.try_open();
-    assert!(
-        matches!(outcome, Err(OpenError::Corrupt { .. })),
-        "{outcome:?}"
-    );
+    let outcome = folder.refusal();
+    assert!(matches!(outcome, OpenError::Corrupt { .. }), "{outcome:?}");
 }
 
 /// No position of the flipped bit may lead to the silent loss of a durable write.
@@ -167,11 +164,11 @@ fn a_flipped_bit_in_a_table_file_of_the_log_prevents_opening() {
         .max_by_key(|path| fs::metadata(path).unwrap().len())
         .unwrap();
     flip(&largest, 40);
-    let outcome = folder.try_open();
+    let outcome = folder.refusal();
     assert!(
         matches!(
             outcome,
-            Err(OpenError::Corrupt { .. } | OpenError::LogDamaged { .. })
+            OpenError::Corrupt { .. } | OpenError::LogDamaged { .. }
         ),
         "{outcome:?}"
     );
@@ -195,9 +192,9 @@ fn a_folder_without_an_older_log_file_does_not_open() {
     let logs = folder.db_files("log");
     assert!(logs.len() > 1, "RocksDB has not started a new log file");
     fs::remove_file(&logs[0]).unwrap();
-    let outcome = folder.try_open();
+    let outcome = folder.refusal();
     assert!(
-        matches!(outcome, Err(OpenError::MissingWal { .. })),
+        matches!(outcome, OpenError::MissingWal { .. }),
         "{outcome:?}"
     );
 }
@@ -206,9 +203,9 @@ fn a_folder_without_an_older_log_file_does_not_open() {
 fn a_folder_without_the_newest_log_file_does_not_open() {
     let folder = folder_with_history();
     fs::remove_file(folder.db_files("log").pop().unwrap()).unwrap();
-    let outcome = folder.try_open();
+    let outcome = folder.refusal();
     assert!(
-        matches!(outcome, Err(OpenError::SyncedWriteMissing { .. })),
+        matches!(outcome, OpenError::SyncedWriteMissing { .. }),
         "{outcome:?}"
     );
 }
@@ -223,14 +220,14 @@ fn a_log_that_was_cut_between_two_records_does_not_open() {
     drop(store);
     let wal = folder.db_files("log").pop().unwrap();
     fs::copy(earlier.db_files("log").pop().unwrap(), &wal).unwrap();
-    let outcome = folder.try_open();
+    let outcome = folder.refusal();
     assert!(
         matches!(
             outcome,
-            Err(OpenError::SyncedWriteMissing {
+            OpenError::SyncedWriteMissing {
                 synced: 2,
                 recovered: 1
-            })
+            }
         ),
         "{outcome:?}"
     );
@@ -265,7 +262,7 @@ fn a_half_written_last_record_does_not_prevent_opening() {
     let damaged = folder.crash_copy();
     let wal = damaged.db_files("log").pop().unwrap();
     fs::write(&wal, &zeros_behind).unwrap();
-    assert!(damaged.try_open().is_err());
+    damaged.refusal();
 }
 
 #[test]

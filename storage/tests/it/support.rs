@@ -103,6 +103,19 @@ impl DataFolder {
         Store::open(&self.path(), &self.options)
     }
 
+    /// Checks that the folder does not open, and that the attempt changes no file.
+    #[track_caller]
+    pub(crate) fn refusal(&self) -> OpenError {
+        let contents = || {
+            let files = listing(&self.path()).unwrap().into_iter();
+            Vec::from_iter(files.map(|(path, ..)| (fs::read(&path).unwrap(), path)))
+        };
+        let before = contents();
+        let error = self.try_open().unwrap_err();
+        assert!(contents() == before, "the files have changed: {error}");
+        error
+    }
+
     /// Copies the files in their current state, which is the state that a node finds after it was killed. RocksDB may
     /// delete old files during the copy, so the copy is repeated until no file has changed in the meantime.
     pub(crate) fn crash_copy(&self) -> Self {
