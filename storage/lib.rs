@@ -67,6 +67,7 @@ mod log;
 mod log_reader;
 mod open;
 mod options;
+mod presence;
 mod schema;
 mod snapshot;
 mod space;

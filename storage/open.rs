@@ -261,7 +261,7 @@ impl CheckedFolder {
             ..
         } = &self.folder;
         let dir = &layout.dir;
-        let space = SpaceMonitor::new(dir.to_owned(), options.free_floor_bytes);
+        let space = SpaceMonitor::new(dir, options.free_floor_bytes).map_err(OpenError::io(dir))?;
         let ballast = Ballast::new(&layout.ballast(), options.ballast_bytes);
         if space.space().map_err(OpenError::io(dir))?.below_floor {
             ballast

@@ -6,6 +6,7 @@
 //! up, while reads and administration still work. If the disk is full nevertheless, the ballast file is deleted and the
 //! process ends. The next start needs the freed space to replay the log.
 
+use std::fs::File;
 use std::io;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
@@ -30,18 +31,19 @@ pub struct DiskSpace {
 /// Measures the free space. [`SpaceMonitor::is_low`] measures it at most once in each [`SAMPLE_AGE_MAX`].
 #[derive(Debug)]
 pub(crate) struct SpaceMonitor {
-    dir: PathBuf,
+    /// An open folder can be measured even after it was deleted.
+    dir: File,
     floor_bytes: u64,
     is_low: Mutex<Option<(Instant, bool)>>,
 }
 
 impl SpaceMonitor {
-    pub(crate) fn new(dir: PathBuf, floor_bytes: u64) -> Self {
-        Self {
-            dir,
+    pub(crate) fn new(dir: &Path, floor_bytes: u64) -> io::Result<Self> {
+        Ok(Self {
+            dir: File::open(dir)?,
             floor_bytes,
             is_low: Mutex::new(None),
-        }
+        })
     }
 
     pub(crate) fn floor_bytes(&self) -> u64 {
@@ -50,7 +52,7 @@ impl SpaceMonitor {
 
     /// Asks the file system for its free space.
     pub(crate) fn space(&self) -> io::Result<DiskSpace> {
-        let stat = rustix::fs::statvfs(&self.dir)?;
+        let stat = rustix::fs::fstatvfs(&self.dir)?;
         let free_bytes = stat.f_bavail.saturating_mul(stat.f_frsize);
         Ok(DiskSpace {
             free_bytes,
@@ -72,11 +74,7 @@ impl SpaceMonitor {
         }
         let is_low = self.space().map_or_else(
             |error| {
-                tracing::error!(
-                    path = %self.dir.display(),
-                    %error,
-                    "cannot determine the free disk space"
-                );
+                tracing::error!(%error, "cannot determine the free disk space");
                 true
             },
             |space| space.below_floor,

@@ -2,7 +2,7 @@
 
 use std::io;
 use std::ops::Range;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, RwLock};
 
@@ -25,6 +25,7 @@ use crate::log::{LogBounds, LogRecord, ReadLogError};
 use crate::log_reader;
 use crate::open::{CheckedFolder, OpenError, OpenedFolder};
 use crate::options::{StoreObserver, StoreOptions};
+use crate::presence::NeededFiles;
 use crate::schema::{COMMITTEE, Family, LOG};
 use crate::snapshot::estimate::STORED_BYTES;
 use crate::snapshot::{InstallError, SnapshotDir, SnapshotInfo, install};
@@ -50,6 +51,7 @@ struct Inner {
     current: RwLock<Arc<Generation>>,
     /// Locked while the applied position changes.
     applying: Mutex<()>,
+    needed_files: Mutex<NeededFiles>,
     layout: Layout,
     fatal: Fatal,
     observer: Arc<dyn StoreObserver>,
@@ -114,6 +116,7 @@ impl Store {
                 database,
                 current: RwLock::new(generation),
                 applying: Mutex::new(()),
+                needed_files: Mutex::new(NeededFiles::new(&layout).map_err(io)?),
                 layout,
                 fatal,
                 observer: Arc::clone(&options.observer),
@@ -144,7 +147,7 @@ impl Store {
 
     /// Returns the file that exists while a flag is set.
     #[must_use]
-    pub fn mark_file(&self, name: &'static str) -> std::path::PathBuf {
+    pub fn mark_file(&self, name: &'static str) -> PathBuf {
         self.inner.layout.mark(name)
     }
 
@@ -389,6 +392,41 @@ impl Store {
     #[must_use]
     pub fn space_awaited_by_cleaning(&self) -> Option<u64> {
         self.inner.cleaner.awaited_bytes()
+    }
+
+    /// Checks that the folder still has the files that the next start needs. While one is lost, writes wait and reads go
+    /// on. Blocks.
+    pub fn check_files(&self) -> io::Result<()> {
+        let Inner {
+            needed_files,
+            database,
+            queue,
+            ..
+        } = &*self.inner;
+        let mut files = needed_files
+            .lock()
+            .expect("nothing panics while it checks the files");
+        let lost = files.find_lost(&database.db)?;
+        match (queue.set_lost_file(lost.clone()), lost) {
+            (None, Some(path)) => tracing::error!(
+                path = %path.display(),
+                "a file of the data folder is lost; save a snapshot before this node stops"
+            ),
+            (Some(_), None) => tracing::info!("the files of the data folder are back"),
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Returns a file that the last [`Store::check_files`] has missed.
+    #[must_use]
+    pub fn lost_file(&self) -> Option<PathBuf> {
+        self.inner.queue.lock().lost_file.clone()
+    }
+
+    /// Fails all waiting and future writes.
+    pub fn stop_writing(&self) {
+        self.inner.queue.stop();
     }
 
     /// Asks the file system for its free space.

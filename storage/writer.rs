@@ -18,6 +18,7 @@ use std::any::Any;
 use std::collections::VecDeque;
 use std::ops::Range;
 use std::panic::{self, AssertUnwindSafe};
+use std::path::PathBuf;
 use std::sync::{Arc, Condvar, Mutex, MutexGuard};
 use std::thread::{self, JoinHandle};
 use std::time::Instant;
@@ -139,6 +140,8 @@ pub(crate) struct WriterState {
     pub(crate) vote: Option<Bytes>,
     /// The committed position as it will be once the queue is written.
     pub(crate) committed: Option<Bytes>,
+    /// Nothing is written while a file is lost, as if the disk had stalled.
+    pub(crate) lost_file: Option<PathBuf>,
     items: VecDeque<WriterItem>,
     bytes: usize,
     /// The ticket of the last item in the queue. Tickets number the items.
@@ -160,6 +163,7 @@ impl WriterState {
     /// with them.
     fn has_work(&self) -> bool {
         match self.items.front() {
+            _ if self.lost_file.is_some() => false,
             None => false,
             Some(WriterItem::Committed { .. }) => self.items.len() > 1,
             Some(_) => true,
@@ -183,6 +187,7 @@ impl WriterQueue {
                 log,
                 vote,
                 committed,
+                lost_file: None,
                 items: VecDeque::new(),
                 bytes: 0,
                 queued: 0,
@@ -341,6 +346,15 @@ impl WriterQueue {
         }
     }
 
+    /// Returns the file that was lost before.
+    pub(crate) fn set_lost_file(&self, path: Option<PathBuf>) -> Option<PathBuf> {
+        let before = std::mem::replace(&mut self.lock().lost_file, path);
+        if before.is_some() {
+            self.work.notify_one();
+        }
+        before
+    }
+
     fn close(&self) {
         self.lock().is_closing = true;
         self.work.notify_all();
@@ -357,6 +371,7 @@ impl WriterQueue {
             .expect("nothing panics while it holds the queue");
         let mut bytes = 0;
         while bytes < BATCH_BYTES_MAX
+            && state.lost_file.is_none()
             && let Some(item) = state.items.pop_front()
         {
             bytes += item.bytes();

@@ -134,7 +134,7 @@ groups:
           runbook: "docs/monitoring.md#aegispeerfailures"
 
       - alert: AegisAlarm
-        expr: aegis_alarm{code!~"low_space|no_leader|clock_off|distrusted_node"} == 1
+        expr: aegis_alarm{code!~"low_space|files_lost|no_leader|clock_off|distrusted_node"} == 1
         for: 5m
         labels:
           severity: warning
@@ -208,6 +208,16 @@ groups:
           summary: "{{ $labels.instance }} is nearly out of disk space"
           description: "There is less free space than storage.free_floor_mib. Another node leads if it has more. If the disk becomes completely full, the node exits."
           runbook: "docs/monitoring.md#aegisdiskfull"
+
+      - alert: AegisFilesLost
+        expr: aegis_alarm{code="files_lost"} == 1
+        for: 10s
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} has lost files of its data folder"
+          description: "Do not restart the node: its process may have the last copy of the data. Save a snapshot first."
+          runbook: "docs/monitoring.md#aegisfileslost"
 
       - alert: AegisLimitNear
         expr: >-

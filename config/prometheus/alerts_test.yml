@@ -562,6 +562,28 @@ tests:
               description: "All nodes run, but two of them cannot connect to each other. The log of this node names the other one and the reason."
               runbook: "docs/monitoring.md#aegispeerfailures"
 
+  - name: "lost files"
+    interval: 15s
+    input_series:
+      - series: 'aegis_alarm{job="aegis",instance="node-1:8003",code="files_lost"}'
+        values: '0x8 1x32'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: AegisFilesLost
+        exp_alerts: []
+      - eval_time: 5m
+        alertname: AegisFilesLost
+        exp_alerts:
+          - exp_labels:
+              severity: critical
+              job: aegis
+              instance: "node-1:8003"
+              code: files_lost
+            exp_annotations:
+              summary: "node-1:8003 has lost files of its data folder"
+              description: "Do not restart the node: its process may have the last copy of the data. Save a snapshot first."
+              runbook: "docs/monitoring.md#aegisfileslost"
+
   - name: "alarms that have no alert of their own"
     interval: 15s
     input_series:

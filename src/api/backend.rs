@@ -202,6 +202,11 @@ pub enum SubmitError {
     /// The node has another history than the leader or the committee; nothing was written.
     #[error("{FORKED}")]
     Forked,
+    /// Files of the node's data folder are gone; nothing was written.
+    #[error(
+        "this node has lost files of its data folder, and accepts no writes; its operator must run `aegis doctor`"
+    )]
+    FilesLost,
     /// The entry may or may not have been written.
     #[error("it is not known whether the write happened")]
     Unknown,

@@ -435,7 +435,7 @@ impl From<SubmitError> for Problem {
                 format!("no leader accepted the write, and nothing was written. {detail}"),
                 retry_after,
             ),
-            SubmitError::Forked => Self::no_leader(error.to_string(), FORK_RETRY),
+            SubmitError::Forked | SubmitError::FilesLost => Self::no_leader(error.to_string(), REPAIR_RETRY),
             SubmitError::Unknown => Self::new(
                 StatusCode::GATEWAY_TIMEOUT,
                 "outcome_unknown",
@@ -464,8 +464,8 @@ impl From<SubmitError> for Problem {
 /// to a node with more space.
 const LOW_SPACE_RETRY: Duration = Duration::from_secs(1);
 
-/// Only an operator can end a fork, but another node may serve the request.
-const FORK_RETRY: Duration = Duration::from_secs(1);
+/// Only an operator can end a fork or a loss of files, but another node may serve the request.
+const REPAIR_RETRY: Duration = Duration::from_secs(1);
 
 impl From<ReadError> for Problem {
     fn from(error: ReadError) -> Self {
@@ -488,7 +488,7 @@ impl From<ReadError> for Problem {
                 extension: Some(ProblemExtension::LeaderlessSeconds(lasted.as_secs())),
                 ..Self::no_leader(detail, retry_after)
             },
-            ReadError::Forked => Self::no_leader(error.to_string(), FORK_RETRY),
+            ReadError::Forked => Self::no_leader(error.to_string(), REPAIR_RETRY),
             ReadError::Behind {
                 entries,
                 retry_after,

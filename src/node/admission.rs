@@ -77,6 +77,10 @@ impl AdmissionControl {
         }
     }
 
+    pub(crate) fn has_lost_files(&self) -> bool {
+        self.store.lost_file().is_some()
+    }
+
     pub(crate) fn check_space(&self) -> Result<(), Decline> {
         if !self.store.is_low_on_space() {
             return Ok(());
@@ -90,6 +94,10 @@ impl AdmissionControl {
 
 impl Admission for AdmissionControl {
     fn admit(&self, from: NodeId, payload: &[u8]) -> Result<(), Decline> {
+        // The sender tries again, and by then another node may lead.
+        if self.has_lost_files() {
+            return Err(Decline::Busy);
+        }
         self.check_space()?;
         let entry = Entry::decode(payload).map_err(|error| {
             tracing::error!(

@@ -140,6 +140,6 @@ impl DraftCluster for NodeDraftCluster {
     }
 
     fn is_low_on_space(&self) -> bool {
-        self.store.is_low_on_space()
+        self.store.is_low_on_space() || self.store.lost_file().is_some()
     }
 }

@@ -25,6 +25,7 @@ mod drafts;
 pub mod folder;
 mod founders;
 mod leaderless;
+mod lost_files;
 mod machine;
 pub mod observe;
 pub mod offline;

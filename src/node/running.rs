@@ -7,7 +7,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_raft::RaftNode;
-use anyhow::{Result, anyhow};
+use aegis_storage::Store;
+use anyhow::{Result, anyhow, bail};
 
 use super::renewal::Renewal;
 use super::seat::NodeSeats;
@@ -23,6 +24,7 @@ const STOP_DEADLINE: Duration = Duration::from_secs(10);
 
 pub struct Node {
     pub(super) raft: Arc<RaftNode>,
+    pub(super) store: Store,
     pub(super) seats: NodeSeats,
     pub(super) client_servers: ClientServers,
     pub(super) peer_listener: PeerListener,
@@ -52,6 +54,13 @@ impl Node {
         tracing::info!(target: targets::NODE, "stopping");
         hand_over(&self.raft).await;
         self.client_servers.stop().await?;
+        if let Some(path) = self.store.lost_file() {
+            self.store.stop_writing();
+            bail!(
+                "{} is lost, so the last writes were not stored",
+                path.display()
+            );
+        }
         self.tasks.stop().await?;
         self.seats.stop().await?;
         stop_raft(&self.raft).await;

@@ -88,6 +88,7 @@ pub async fn start(
     );
     Ok(Node {
         raft: replica.raft,
+        store: replica.store,
         seats,
         client_servers,
         peer_listener,

@@ -14,6 +14,7 @@ use tokio_util::sync::CancellationToken;
 use super::alarms::SetBackNodes;
 use super::cleaning::FileCleaner;
 use super::comparison::{Reviewer, SeatRetention};
+use super::lost_files;
 use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
 use crate::cluster::control::ClusterControl;
@@ -41,6 +42,7 @@ impl BackgroundTasks {
         tasks.spawn(SetBackNodes::new(setup, replica, Arc::clone(&cluster.reports)).record());
         tasks.compare_tables(setup, replica);
         tasks.clean_files(setup, replica);
+        tasks.spawn(lost_files::watch(replica.store.clone()));
         tasks.replicate_drafts(replica, edge);
         tasks.spawn(Arc::clone(&setup.api_certificate).follow());
         tasks.spawn(metrics::watch(sampled));

@@ -23,6 +23,7 @@ use super::api_certificate::ApiCertificate;
 use super::comparison::{Comparisons, Fork};
 use super::drafts;
 use super::leaderless::leader;
+use super::lost_files;
 use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
 use crate::cluster::reports::PeerReports;
@@ -138,6 +139,10 @@ Alarm::new("ledger_time_ahead", problem).with_remedy(remedy)
     }
 
     fn disk_alarms(&self) -> Vec<Alarm> {
+        // The waiting writes would look like a stalled disk.
+        if let Some(alarm) = lost_files::alarm(&self.store) {
+            return vec![alarm];
+        }
         let mut alarms = Vec::new();
         if self.store.is_low_on_space() {
             let problem = "free disk space is below `storage.free_floor_mib`";

@@ -2,10 +2,12 @@
 
 use aegis_answers::node::HealthPart;
 use aegis_raft::RaftNode;
+use aegis_storage::Store;
 
 use crate::cluster::level::Levels;
 use crate::comparison::Comparisons;
 use crate::leaderless::leader;
+use crate::lost_files;
 
 pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
     let fatal = raft.status().fatal;
@@ -18,6 +20,7 @@ pub(super) fn liveness(raft: &RaftNode) -> Vec<HealthPart> {
 
 pub(super) async fn readiness(
     raft: &RaftNode,
+    store: &Store,
     levels: &Levels,
     comparisons: &Comparisons,
 ) -> Vec<HealthPart> {
@@ -51,6 +54,11 @@ pub(super) async fn readiness(
         name: "history".to_owned(),
         ok: false,
         detail: fork.alarm().problem().to_owned(),
+    }));
+    parts.extend(lost_files::alarm(store).map(|alarm| HealthPart {
+        name: "files".to_owned(),
+        ok: false,
+        detail: alarm.problem().to_owned(),
     }));
     if levels.is_being_founded() {
         parts.push(HealthPart {

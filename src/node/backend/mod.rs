@@ -411,7 +411,7 @@ match tokio::fs::read_to_string(&self.authority).await {
     }
 
     fn readiness(&self) -> BoxFuture<'_, Vec<HealthPart>> {
-        health::readiness(&self.raft, &self.levels, &self.comparisons).boxed()
+        health::readiness(&self.raft, &self.store, &self.levels, &self.comparisons).boxed()
     }
 }
 

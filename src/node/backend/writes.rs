@@ -94,6 +94,9 @@ impl Writes {
         if self.comparisons.fork(&self.raft).is_some() {
             return Err(SubmitError::Forked);
         }
+        if self.admission.has_lost_files() {
+            return Err(SubmitError::FilesLost);
+        }
         // Only the leader checks its free space: a follower has to store everything that the leader accepts.
         match self.raft.is_leader() {
             true => self.admission.check_space().map_err(to_submit_error),

@@ -1,4 +1,4 @@
-//! Hands leadership over when the leader's disk is nearly full or has stalled.
+//! Hands leadership over when the leader's disk is nearly full, has stalled or has lost files.
 //!
 //! Such a leader finishes no writes, although the other nodes could. They start no election, because its heartbeats do
 //! not need the disk.
@@ -18,8 +18,7 @@ const CHECK_INTERVAL: Duration = Duration::from_millis(250);
 /// The timeout of a leadership transfer.
 const HAND_OVER_DEADLINE: Duration = Duration::from_secs(2);
 
-/// Hands leadership to a voter with enough free disk space whenever this node leads and its own disk is nearly full
-/// or has stalled.
+/// Hands leadership to a voter with enough free disk space whenever this node leads and its own disk is unusable.
 pub(crate) async fn hand_over_when_disk_is_unusable(
     raft: Arc<RaftNode>,
     reports: Arc<PeerReports>,
@@ -31,6 +30,7 @@ pub(crate) async fn hand_over_when_disk_is_unusable(
         ticks.tick().await;
         raft.leads(true).await;
         let reason = match raft.disk_stall() {
+            _ if store.lost_file().is_some() => "files of the data folder are lost",
             Some(_) => "the disk has stalled",
             None if store.is_low_on_space() => "the disk is nearly full",
             None => continue,

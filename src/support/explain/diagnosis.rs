@@ -155,6 +155,8 @@ impl Examination<'_> {
         findings.extend(self.versions());
         findings.extend(self.level());
         findings.extend(settings::findings(self));
+        // A restart, which other remedies advise, would destroy the data of such a node.
+        findings.sort_by_key(|finding| finding.code != "files_lost");
         findings
     }
 

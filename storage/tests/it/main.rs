@@ -6,6 +6,7 @@ mod clean;
 mod committee;
 mod disk_full;
 mod log;
+mod lost_files;
 mod model;
 mod power_loss;
 mod refusals;

@@ -130,7 +130,7 @@ impl PeerReports {
         LevelReport {
             supported: self.known.number(),
             holds: self.store.is_marked(HOLD_FLAG),
-            lacks_space: self.store.is_low_on_space(),
+            lacks_space: self.store.is_low_on_space() || self.store.lost_file().is_some(),
             seat: self
                 .seat
                 .as_ref()

@@ -46,7 +46,7 @@ pub(crate) struct LevelReport {
     pub(crate) supported: u32,
     /// Whether an operator told the member to hold the level.
     pub(crate) holds: bool,
-    /// Whether the member's disk is nearly full, so it should not lead.
+    /// Whether the member's disk is nearly full or has lost files, so it should not lead.
     pub(crate) lacks_space: bool,
     /// The member's committee seat, if it has one.
     pub(crate) seat: Option<u8>,

@@ -93,11 +93,19 @@ async fn watch_state(sources: &Sources) {
             tracing::warn!(target: targets::SAMPLES, error, "metrics are missing");
         }
         let read = sources.clone();
-        match tokio::task::spawn_blocking(move || SampledValues::read(&read, working)).await {
+        let read = move || (read.node.alarms(), SampledValues::read(&read, working));
+        // The alarms matter most when the disk cannot be read.
+        let reading = tokio::task::spawn_blocking(read)
+            .await
+            .map(|(alarms, reading)| {
+                sampler.show_alarms(&alarms);
+                sources.alarms.send_replace(alarms);
+                reading
+            });
+        match reading {
             Ok(Ok(reading)) => {
                 sampler.update(&reading);
                 working = reading.working;
-                sources.alarms.send_replace(reading.alarms);
             }
             Ok(Err(error)) => tracing::warn!(
                 target: targets::SAMPLES, error = format!("{error:#}"),
@@ -122,7 +130,6 @@ fn sample_drafts(drafting: &Drafting) {
 struct SampledValues {
     free_bytes: u64,
     disk_bytes: u64,
-    alarms: Vec<Alarm>,
     committee: Option<CommitteeReading>,
     /// The seats of the members that respond.
     held: BTreeSet<SeatNo>,
@@ -151,7 +158,6 @@ impl SampledValues {
             working: founding::sample(store, genesis, &held, worked, now)?,
             free_bytes: store.space()?.free_bytes,
             disk_bytes: store.disk_bytes()? + sources.drafting.health().bytes,
-            alarms: node.alarms(),
             committee: CommitteeReading::read(&store.view(), genesis)?,
             held,
         })
@@ -216,16 +222,19 @@ impl Sampler {
             None => catalogue::DISK_FULL.with([]).set(0.0),
         }
         self.storage.set(value(reading.disk_bytes));
-        let raised = reading.alarms.iter().map(|alarm| alarm.code.clone());
-        self.alarms.extend(raised);
-        for code in &self.alarms {
-            let is_raised = reading.alarms.iter().any(|alarm| alarm.code == *code);
-            let alarm = catalogue::ALARM.with([("code", &**code)]);
-            alarm.set(flag(is_raised));
-        }
         if let Some(committee) = &reading.committee {
             let now = LedgerTime(SystemClock.now_ms());
             self.committee.update(committee, &reading.held, now);
+        }
+    }
+
+    fn show_alarms(&mut self, raised: &[Alarm]) {
+        self.alarms
+            .extend(raised.iter().map(|alarm| alarm.code.clone()));
+        for code in &self.alarms {
+            let is_raised = raised.iter().any(|alarm| alarm.code == *code);
+            let alarm = catalogue::ALARM.with([("code", &**code)]);
+            alarm.set(flag(is_raised));
         }
     }
 

@@ -94,7 +94,7 @@ fn silent(
             revival(examined, member),
         ),
         // The alarm is reported, and is the reason for the silence.
-        Some(node) if has_alarm(node, "disk_stalled") => return None,
+        Some(node) if has_alarm(node, "disk_stalled") || has_alarm(node, "files_lost") => return None,
         Some(_) => Finding::new(
             "node_cut_off",
             "it runs, but is cut off from other nodes, so it accepts no writes and answers only stale reads",

@@ -23,6 +23,7 @@ pub(super) fn unreliable(examined: &Examination<'_>) -> Unreliable {
             || reading.is_some_and(|node| {
                 behind_s(node).is_some()
                     || has_alarm(node, "history_forked")
+                    || has_alarm(node, "files_lost")
                     || refuses_snapshot(node)
             });
         let misses_leader = examined.status.leader.is_some()

@@ -14,6 +14,7 @@ mod guests;
 mod histories;
 mod leadership;
 mod liars;
+mod lost_files;
 mod meetings;
 mod results;
 mod secret_votes;
