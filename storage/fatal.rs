@@ -207,11 +207,12 @@ pub(crate) fn exit_process(error: &FatalError) {
     exit_now(EXIT_CODE);
 }
 
+/// Ends the process without waiting for any other thread.
 #[expect(
     unsafe_code,
     reason = "std::process::exit runs exit handlers, and abort may dump keys into a core file"
 )]
-fn exit_now(code: i32) -> ! {
+pub fn exit_now(code: i32) -> ! {
     // SAFETY: `_exit` has no preconditions.
     unsafe { libc::_exit(code) }
 }

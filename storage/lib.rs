@@ -88,7 +88,7 @@ pub use committee::{
 };
 pub use create::CreateError;
 pub use encryption::DiskEncryption;
-pub use fatal::{EXIT_CODE, FatalError, FatalHook, Stopped};
+pub use fatal::{EXIT_CODE, FatalError, FatalHook, Stopped, exit_now};
 pub use files::is_empty_dir;
 pub use identity::Identity;
 pub use log::{LogBounds, LogRecord, ReadLogError};

@@ -7,7 +7,7 @@
 //! | [`cluster`] | manages the members, the leader and the level |
 //! | [`observe`] | metrics, logs and traces |
 //!
-//! The other modules are the parts of a running node. This crate prints nothing and knows no exit codes.
+//! The other modules are the parts of a running node. This crate prints nothing.
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
@@ -41,6 +41,7 @@ mod seat;
 mod servers;
 mod setup;
 mod start;
+mod stop_deadline;
 mod tasks;
 #[cfg(test)]
 mod tests;

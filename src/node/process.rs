@@ -8,9 +8,12 @@ use aegis_files::open_files;
 use anyhow::{Context as _, Result, anyhow};
 use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
+use tokio_util::sync::CancellationToken;
 
 use super::renewal::Renewal;
+use super::running::stop_limit;
 use super::start::start;
+use super::stop_deadline;
 use crate::observe::logs::{self, LineFormat, Logs};
 use crate::observe::targets;
 use crate::observe::traces::Traces;
@@ -24,8 +27,10 @@ use crate::changed_files::WatchedFiles;
 pub type ReadyCallback = Box<dyn FnOnce() + Send>;
 
 /// Runs a node in this process until it fails, or until SIGINT or SIGTERM. Further signals do not interrupt its shutdown.
+/// If the shutdown hangs, the process ends.
 pub fn serve(config: Config, fronts: Fronts, ready: ReadyCallback) -> Result<()> {
     let logs = start_logs(&config)?;
+    let stop = stop_deadline::watch(stop_limit(&config)).context("cannot listen for signals")?;
     // Replication has the runtime `core`, which runs on this thread, for itself: client
     // requests cannot delay a heartbeat, and the steps of a write do not wake other threads.
     let core = tokio::runtime::Builder::new_current_thread()
@@ -54,6 +59,7 @@ pub fn serve(config: Config, fronts: Fronts, ready: ReadyCallback) -> Result<()>
         traces.clone(),
         edge.handle(),
         &logs,
+        &stop,
     ));
     if let Some(traces) = traces {
         traces.finish();
@@ -119,9 +125,8 @@ async fn run(
     traces: Option<Arc<Traces>>,
     edge: &Handle,
     logs: &Logs,
+    stop: &CancellationToken,
 ) -> Result<()> {
-    let mut terminate = signal(SignalKind::terminate()).context("cannot listen for SIGTERM")?;
-    let mut interrupt = signal(SignalKind::interrupt()).context("cannot listen for SIGINT")?;
     let mut hangup = signal(SignalKind::hangup()).context("cannot listen for SIGHUP")?;
     for ignored in [SignalKind::user_defined1(), SignalKind::user_defined2()] {
         // Once a signal has had a handler, it does not end the process any more.
@@ -145,9 +150,12 @@ async fn run(
     };
     tokio::select! {
         () = rotate => Ok(()),
-        error = node.failed() => Err(error),
-        _ = terminate.recv() => node.stop().await,
-        _ = interrupt.recv() => node.stop().await,
+        error = node.failed() => {
+            // Closing the disk may hang after a failure, too.
+            stop.cancel();
+            Err(error)
+        }
+        () = stop.cancelled() => node.stop().await,
     }
 }
 

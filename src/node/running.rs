@@ -6,6 +6,7 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_config::Config;
 use aegis_raft::RaftNode;
 use aegis_storage::Store;
 use anyhow::{Result, anyhow, bail};
@@ -21,6 +22,14 @@ use crate::observe::targets;
 const HAND_OVER_DEADLINE: Duration = Duration::from_secs(2);
 /// How long a stopping node may take to answer pending writes.
 const STOP_DEADLINE: Duration = Duration::from_secs(10);
+/// The time for the steps of a stop that have no deadline of their own, such as closing the disk.
+const CLOSING_TIME: Duration = Duration::from_secs(5);
+
+/// A stop that takes longer than this hangs.
+pub(super) fn stop_limit(config: &Config) -> Duration {
+    let requests = Duration::from_millis(config.api.linger_ms + config.api.drain_timeout_ms);
+    HAND_OVER_DEADLINE + requests + STOP_DEADLINE + CLOSING_TIME
+}
 
 pub struct Node {
     pub(super) raft: Arc<RaftNode>,

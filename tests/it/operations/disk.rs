@@ -269,6 +269,36 @@ async fn a_leader_whose_disk_stalls_is_replaced_and_reported() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_node_whose_disk_hangs_still_stops() {
+    let (mut cluster, disk) = (Cluster::init(1), FaultyDisk::new());
+    cluster.start_with(1, |command| {
+        disk.attach(command);
+        command.env("AEGIS__API__DRAIN_TIMEOUT_MS", "100");
+    });
+    cluster.ready().await;
+    // Otherwise the sync of this flag could stall first, and the write would not reach the disk.
+    let flag = cluster.node_dir(1).join("store/mark-has-voted");
+    eventually("the node has its flag", async || {
+        flag.exists().then_some(())
+    })
+    .await;
+    cluster.register(1, 1).await;
+    disk.begin(SyncFault::Stalls);
+    let write =
+        json!({"title": "Never stored", "description": "", "type": "decision", "content": {}});
+    tokio::spawn(
+        cluster
+            .request(Method::POST, 1, "/proposals")
+            .json(&write)
+            .send(),
+    );
+    cluster.raises(1, "disk_stalled").await;
+    cluster.signal(1, "-TERM");
+    assert_eq!(cluster.ended(1).await.code(), Some(1));
+    cluster.logged(1, "did not stop in time").await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn after_a_failed_sync_the_process_ends_and_its_data_is_refused() {
     let mut cluster = Cluster::init(1);
     let disk = start_with_faulty_disk(&mut cluster, 1);
