@@ -43,8 +43,11 @@ pub(crate) fn open_store(
 /// Fails if there is no data folder. A node never creates its own: after losing the old one, it could vote again in a
 /// term in which it has voted.
 pub(crate) fn check_store(dir: &Path) -> Result<()> {
+    let exists = dir
+        .try_exists()
+        .with_context(|| format!("cannot access {}", dir.display()))?;
     ensure!(
-        dir.exists(),
+        exists,
         "there is no data folder {}. Is its disk mounted? If it was lost, this node cannot return under its id: \
          remove it from the cluster and add one with a new id (`aegis init --add-node`, `aegis cluster add-learner`)",
         dir.display()

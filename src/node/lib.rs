@@ -30,6 +30,7 @@ mod machine;
 pub mod observe;
 pub mod offline;
 mod own_records;
+mod ownership;
 mod preparer;
 mod process;
 mod received;

@@ -10,6 +10,7 @@ use tokio::runtime::Handle;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio_util::sync::CancellationToken;
 
+use super::ownership;
 use super::renewal::Renewal;
 use super::running::stop_limit;
 use super::start::start;
@@ -135,7 +136,10 @@ async fn run(
     let metrics = aegis_api::metrics::install()?;
     let peers = &config.peers;
     let mut certificates = WatchedFiles::new(&[&peers.authority, &peers.certificate, &peers.key]);
-    let mut node = start(config, fronts, metrics, traces, edge, |admission| admission).await?;
+    let starting = start(config.clone(), fronts, metrics, traces, edge, |it| it);
+    let mut node = starting
+        .await
+        .map_err(|error| ownership::explain(&config, error))?;
     tokio::task::spawn_blocking(ready)
         .await
         .context("the task that reports the node's start panicked")?;

@@ -13,6 +13,7 @@ use rustix::process::geteuid;
 use crate::api_certificate::ApiCertificate;
 use crate::data_folder::{check_store, disk_encryption, open_store};
 use crate::observe::metrics::Observers;
+use crate::ownership;
 use crate::servers::listenable;
 use crate::setup::{read_credentials, read_genesis};
 
@@ -52,6 +53,10 @@ pub fn outlook(config: &Config) -> Result<StartOutlook> {
         .with_context(|| format!("cannot read {}", dir.display()))?
         .uid();
     check_space(config)?;
+    // A node that listens can use its files, whoever owns them.
+    if TcpListener::bind(listenable(config.api.listen)).is_ok() {
+        ownership::check(config)?;
+    }
     if uid != geteuid().as_raw() {
         return Ok(StartOutlook::OtherOwner { uid });
     }

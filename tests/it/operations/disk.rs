@@ -521,3 +521,25 @@ fn append_unreadable(dir: &Path) {
     store.append(vec![record], done).unwrap();
     appended.recv().unwrap().unwrap();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn data_of_another_user_is_named_and_a_restore_leaves_none() {
+    use std::os::unix::fs::chown;
+    let mut cluster = Cluster::start(1).await;
+    let path = |name| cluster.node_dir(1).join(name).display().to_string();
+    let [config, key, store, snapshot] = ["node.toml", "node-key.pem", "store", "s"].map(path);
+    cluster.cli_ok(&["snapshot", "save", &snapshot]);
+    cluster.kill(1);
+    // Only root can give a file away.
+    if chown(key, Some(4_242), None).is_err() {
+        return;
+    }
+    let examined = cluster.cli(&["doctor", "--config", &config]);
+    assert!(
+        String::from_utf8_lossy(&examined.stderr).contains("chown -RH 4242"),
+        "{examined:?}"
+    );
+    std::fs::remove_dir_all(store).unwrap();
+    cluster.cli_ok(&["snapshot", "restore", &snapshot, "--to", &config]);
+    cluster.cli_ok(&["doctor", "--config", &config]);
+}

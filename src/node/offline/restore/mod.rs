@@ -25,6 +25,7 @@ use anyhow::{Context as _, Result, ensure};
 
 use super::lists::erased_texts;
 use super::{members, random};
+use crate::ownership;
 use crate::setup::read_genesis;
 use amendment::Amendment;
 use drafts::SavedDrafts;
@@ -49,6 +50,9 @@ pub fn restore(input: &RestoreInput<'_>, nodes: &[PathBuf]) -> Result<RestoreRes
         create_folder(input.snapshot, incarnation, drafts, config.into(), |_| {
             Ok(plan.changes.clone())
         })?;
+    }
+    for (config, _) in &configs {
+        ownership::hand_over(config)?;
     }
     let folders = configs.into_iter().map(|(config, _)| config.storage.dir);
     Ok(RestoreResult {
@@ -126,6 +130,7 @@ pub fn follow_plan(files: &PlannedFiles<'_>, node: &Path) -> Result<RestoreResul
         (&config).into(),
         |_| Ok(plan.changes),
     )?;
+    ownership::hand_over(&config)?;
     Ok(RestoreResult {
         folders: vec![config.storage.dir],
         ..plan.result
