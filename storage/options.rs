@@ -24,6 +24,8 @@ pub struct StoreOptions {
     /// [`Store::is_low_on_space`](crate::Store::is_low_on_space) returns true if the free space is below this number of
     /// bytes.
     pub free_floor_bytes: u64,
+    /// The maximum number of table files that stay open.
+    pub open_tables_max: u16,
     /// The number of snapshot files that are kept; at least 1.
     pub snapshots_kept: usize,
     /// The maximum size of a snapshot that is accepted from another node, in bytes. Without it, only the free space
@@ -48,6 +50,7 @@ impl Default for StoreOptions {
             log_tail_bytes: 8 * MIB,
             ballast_bytes: 16 << 20,
             free_floor_bytes: 64 << 20,
+            open_tables_max: 512,
             snapshots_kept: 2,
             snapshot_bytes_max: None,
             on_fatal: Arc::new(exit_process),
@@ -65,6 +68,7 @@ impl fmt::Debug for StoreOptions {
             .field("log_tail_bytes", &self.log_tail_bytes)
             .field("ballast_bytes", &self.ballast_bytes)
             .field("free_floor_bytes", &self.free_floor_bytes)
+            .field("open_tables_max", &self.open_tables_max)
             .field("snapshots_kept", &self.snapshots_kept)
             .field("snapshot_bytes_max", &self.snapshot_bytes_max)
             .finish_non_exhaustive()

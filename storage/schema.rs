@@ -30,8 +30,6 @@ pub(crate) const DEFAULT: &str = "default";
 
 /// The maximum number of flushes and compactions at the same time. It suits three nodes on a machine with two cores.
 const BACKGROUND_JOBS: i32 = 2;
-/// The maximum number of table files that RocksDB keeps open.
-const OPEN_FILES_MAX: i32 = 512;
 /// The number of bits for each key in a Bloom filter. Ten bits cause about one false positive in a hundred lookups.
 const BLOOM_BITS_PER_KEY: f64 = 10.0;
 /// Blocks are always read, checked and decompressed as a whole. This size is small enough for reads
@@ -128,6 +126,7 @@ impl FamilyKind {
 pub(crate) struct Tuning {
     memtable_bytes: usize,
     wal_bytes: u64,
+    open_tables_max: u16,
     cache: Cache,
     pub(crate) uses_zstd: bool,
 }
@@ -140,6 +139,7 @@ impl Tuning {
         Self {
             memtable_bytes: options.memtable_bytes,
             wal_bytes: options.wal_bytes,
+            open_tables_max: options.open_tables_max,
             cache: Cache::new_lru_cache_opts(&cache),
             uses_zstd,
         }
@@ -166,7 +166,7 @@ impl Tuning {
         database.set_max_total_wal_size(self.wal_bytes);
         database.set_db_write_buffer_size(self.memtable_bytes);
         database.set_max_background_jobs(BACKGROUND_JOBS);
-        database.set_max_open_files(OPEN_FILES_MAX);
+        database.set_max_open_files(self.open_tables_max.into());
         database.set_bytes_per_sync(WRITE_OUT_BYTES);
         // Deletes the files of an old generation in the background, and not on the thread that drops its last view.
         database.set_avoid_unnecessary_blocking_io(true);

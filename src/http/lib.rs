@@ -22,5 +22,5 @@ pub use limits::HttpLimits;
 pub use problem::{HttpRefusal, problem_document};
 pub use receive::receive;
 pub use secure::Security;
-pub use shares::{Holder, LimitedResource, Share};
+pub use shares::{Holder, LimitedResource, Share, total_for};
 pub use standalone::HttpService;

@@ -17,7 +17,7 @@ use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
 use crate::problem::HttpRefusal;
-use crate::shares::{Holder, LimitedResource};
+use crate::shares::{Holder, LimitedResource, total_for};
 use crate::targets;
 
 /// The pause after a failed accept, which usually means that the process has no more file descriptors or memory.
@@ -26,6 +26,8 @@ const ACCEPT_PAUSE: Duration = Duration::from_millis(100);
 const BACKLOG: usize = 1024;
 /// The maximum number of refused connections that get an answer at the same time. Others are closed without one.
 const REFUSALS_MAX: usize = 64;
+/// A listener for few connections answers fewer, since each refusal needs a file descriptor.
+const REFUSALS_MIN: usize = 8;
 /// How long a refused client may take to read the answer.
 const REFUSAL_TIMEOUT: Duration = Duration::from_secs(1);
 
@@ -93,6 +95,16 @@ pub async fn run<F>(
     tasks.wait().await;
 }
 
+/// Returns the most sockets that a listener with this limit for one address has open.
+#[must_use]
+pub fn sockets_max(connections_max: usize) -> usize {
+    total_for(connections_max).saturating_add(refusals_max(connections_max))
+}
+
+fn refusals_max(connections_max: usize) -> usize {
+    connections_max.clamp(REFUSALS_MIN, REFUSALS_MAX)
+}
+
 async fn ended_within(tasks: &TaskTracker, time: Duration) -> bool {
     tokio::time::timeout(time, tasks.wait()).await.is_ok()
 }
@@ -107,7 +119,7 @@ async fn accept<F>(
     F: Future<Output = ()> + Send + 'static,
 {
     let connections = LimitedResource::per_holder(limits.connections_max);
-    let refusals = Arc::new(Semaphore::new(REFUSALS_MAX));
+    let refusals = Arc::new(Semaphore::new(refusals_max(limits.connections_max)));
     let ConnectionCounts { open, refused } = &limits.counts;
     // Connections that the kernel accepted before the stop may have a request already, so they are served too, up to
     // the maximum number that could have been waiting.

@@ -10,6 +10,12 @@ use aegis_ledger::{Principal, TokenNo};
 /// A holder may have at most this many times the amount that is still free.
 const HELD_PER_FREE: usize = 7;
 
+/// Returns the size of a resource of which one holder may take up to `max`.
+#[must_use]
+pub const fn total_for(max: usize) -> usize {
+    max.saturating_add(max.div_ceil(HELD_PER_FREE))
+}
+
 /// A caller that holds a share of a resource.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Holder {
@@ -70,7 +76,7 @@ impl LimitedResource {
     /// Creates a resource of which one holder may take up to `max`.
     pub fn per_holder(max: usize) -> Self {
         Self(Arc::new(Mutex::new(Usage {
-            free: max.saturating_add(max.div_ceil(HELD_PER_FREE)),
+            free: total_for(max),
             by_holder: BTreeMap::new(),
         })))
     }

@@ -7,6 +7,7 @@ use aegis_ledger::Genesis;
 use aegis_storage::{CheckedFolder, DiskEncryption, Store};
 use anyhow::{Context, Result, bail, ensure};
 
+use crate::file_budget::FileBudget;
 use crate::observe::metrics::Observers;
 use crate::observe::targets;
 
@@ -17,7 +18,10 @@ pub(crate) fn open_store(
     observers: &Observers,
 ) -> Result<Store> {
     let dir = &config.storage.dir;
-    let options = storage_options(&config.storage, observers);
+    let options = aegis_storage::StoreOptions {
+        open_tables_max: FileBudget::granted(&config.api).tables,
+        ..storage_options(&config.storage, observers)
+    };
     let failed = || format!("cannot open the data folder {}", dir.display());
     let folder = CheckedFolder::check(dir, &options).with_context(failed)?;
     let identity = folder.identity();

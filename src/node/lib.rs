@@ -22,6 +22,7 @@ mod comparison;
 mod connections;
 mod data_folder;
 mod drafts;
+mod file_budget;
 pub mod folder;
 mod founders;
 mod leaderless;

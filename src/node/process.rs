@@ -15,14 +15,11 @@ use super::renewal::Renewal;
 use super::running::stop_limit;
 use super::start::start;
 use super::stop_deadline;
+use crate::changed_files::WatchedFiles;
+use crate::file_budget::FileBudget;
 use crate::observe::logs::{self, LineFormat, Logs};
 use crate::observe::targets;
 use crate::observe::traces::Traces;
-
-/// The number of files that a node has open besides its connections: tables, logs and connections
-/// to other nodes.
-const FILES_BESIDE_CONNECTIONS: u64 = 1_024;
-use crate::changed_files::WatchedFiles;
 
 /// Called once, when a node answers `/readyz` with 200. The function must not block.
 pub type ReadyCallback = Box<dyn FnOnce() + Send>;
@@ -100,21 +97,20 @@ fn start_logs(config: &Config) -> Result<Logs> {
     Ok(logs::init(level, format, config.log.file.as_deref())?)
 }
 
-/// A node that cannot open one of its tables stops.
 fn raise_open_files(config: &Config) {
     if let Err(error) = open_files::raise_limit() {
         tracing::warn!(target: targets::PROCESS, %error, "cannot raise the limit of open files");
     }
-    let connections = u64::from(config.api.connections_max) + u64::from(config.api.subscribers_max);
-    // The settings are limits for one client address. All clients together may have a seventh more.
-    let wanted = connections + connections.div_ceil(7) + FILES_BESIDE_CONNECTIONS;
-    if let Some(limit) = open_files::limit().filter(|limit| *limit < wanted) {
+    let granted = FileBudget::granted(&config.api);
+    if granted != FileBudget::wanted(&config.api) {
         tracing::warn!(
             target: targets::PROCESS,
-            limit,
-            wanted,
-            "the limit of open files is too low for `api.connections_max` and `api.subscribers_max`: raise \
-             the hard limit (`ulimit -Hn`, LimitNOFILE=), or lower these settings"
+            limit = open_files::limit(),
+            connections_max = granted.connections,
+            subscribers_max = granted.subscribers,
+            tables_max = granted.tables,
+            "the limit of open files is too low, so this node has lowered its own limits: raise the hard limit \
+             (`ulimit -Hn`, LimitNOFILE=)"
         );
     }
 }

@@ -17,6 +17,7 @@ use tokio::task::JoinHandle;
 use tokio_util::sync::CancellationToken;
 
 use super::address::listenable;
+use crate::file_budget::FileBudget;
 use crate::observe::metrics;
 use crate::setup::NodeSetup;
 
@@ -87,6 +88,7 @@ pub(crate) async fn listen(address: SocketAddr, key: &str) -> Result<TcpListener
 
 fn settings(config: &Config, security: Security, traces: bool) -> ApiSettings {
     let api = &config.api;
+    let files = FileBudget::granted(api);
     let ms = Duration::from_millis;
     let count = |count: u32| usize::try_from(count).unwrap_or(usize::MAX);
     ApiSettings {
@@ -108,7 +110,7 @@ fn settings(config: &Config, security: Security, traces: bool) -> ApiSettings {
         },
         reads_need_token: !api.open_reads,
         http: HttpLimits {
-            connections_max: count(api.connections_max),
+            connections_max: files.connections,
             header_bytes_max: api.header_bytes_max,
             header_timeout: ms(api.header_timeout_ms),
             body_timeout: ms(api.body_timeout_ms),
@@ -118,7 +120,7 @@ fn settings(config: &Config, security: Security, traces: bool) -> ApiSettings {
             drain_timeout: ms(api.drain_timeout_ms),
         },
         events: EventLimits {
-            clients_max: count(api.subscribers_max),
+            clients_max: files.subscribers,
             send_timeout: ms(api.subscriber_timeout_ms),
             ..EventLimits::default()
         },
