@@ -53,6 +53,7 @@ pub mod shared;
 mod signers;
 mod spaces;
 mod statements;
+mod statuses;
 mod submit;
 pub mod temporary;
 mod tiers;

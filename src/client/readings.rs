@@ -5,19 +5,16 @@ use std::time::Duration;
 use aegis_answers::cluster::Member;
 use aegis_answers::node::{ClusterStatus, NodeReading};
 use aegis_explain::read_metrics;
-use futures::StreamExt as _;
-use futures::future::{join_all, ready};
-use futures::stream::FuturesUnordered;
+use futures::future::join_all;
 use serde_json::value::RawValue;
 
 use crate::answer::Answer;
 use crate::error::ClientError;
 use crate::nodes::Client;
+pub use crate::statuses::EndpointStatuses;
 
 /// The timeout for a request to a node.
 pub const PATIENCE: Duration = Duration::from_secs(3);
-/// If an endpoint has not answered after this time, the client also asks the next one.
-const HEAD_START: Duration = Duration::from_secs(1);
 
 /// A node's answers about its own state.
 pub struct NodeReport {
@@ -36,22 +33,12 @@ impl NodeReport {
     }
 }
 
-/// Reads a status without waiting long for an endpoint that hangs: each further endpoint is asked a little later.
-/// Returns a client that prefers the endpoint that answered, and its answer.
+/// Finds the first endpoint that knows the newest leader. Returns a client that prefers it, and its answer.
 pub async fn first_status(client: &Client) -> Result<(Client, Answer<ClusterStatus>), ClientError> {
-    let later = (1..)
-        .zip(client.endpoints().skip(1))
-        .map(|(turn, endpoint)| async move {
-            tokio::time::sleep(HEAD_START * turn).await;
-            client.only(endpoint, PATIENCE)?.status().await
-        });
-    let later: FuturesUnordered<_> = later.collect();
-    // Only the usual request reports an error, which names every endpoint.
-    let mut answers = later.filter_map(|answer| ready(answer.ok()));
-    let answer = tokio::select! {
-        answer = client.status() => answer?,
-        Some(answer) = answers.next() => answer,
-    };
+    let answer = EndpointStatuses::read(client)
+        .await?
+        .first_current()
+        .clone();
     Ok((client.preferring(&answer.raw.endpoint), answer))
 }
 

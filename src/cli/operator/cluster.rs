@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use aegis_answers::cluster::{NewLearner, NodeAddresses, NodeNumber};
 use aegis_client::Client;
+use aegis_client::readings::first_status;
 use clap::Subcommand;
 use tokio::time::Instant;
 
@@ -12,6 +13,7 @@ use crate::connection::polling::StatusPoll;
 use crate::operator::compare;
 use crate::operator::correct_time::{self, CorrectTimeArgs};
 use crate::operator::membership::{Consent, MembershipChange};
+use crate::operator::relocate;
 use crate::operator::replace::{self, ReplaceArgs};
 use crate::operator::status::render_level;
 use crate::terminal::console::plain;
@@ -100,7 +102,10 @@ pub(crate) async fn run(
     context: &mut Context<'_>,
     command: &ClusterCommand,
 ) -> Result<(), Failure> {
-    let client = context.client()?;
+    let mut client = context.client()?;
+    if client.endpoints().count() > 1 && !matches!(command, ClusterCommand::Move { .. }) {
+        (client, _) = first_status(&client).await?;
+    }
     match command {
         ClusterCommand::TransferLeader { to, wait } => transfer(context, &client, *to, *wait).await,
         ClusterCommand::AddLearner {
@@ -151,17 +156,7 @@ pub(crate) async fn run(
                 peer_address: peer_address.clone(),
                 api_address: api_address.clone(),
             };
-            let answer = client.relocate_member(*id, &addresses).await?;
-            let host = api_address
-                .rsplit_once(':')
-                .map_or(&**api_address, |(host, _)| host);
-            let host = host.trim_matches(['[', ']']);
-            let words = format!(
-                "The other nodes now connect to node {id} at {}.\nIf its certificate does not name {host} yet, \
-                 run: aegis init --renew {id} --host {host}",
-                plain(peer_address)
-            );
-            context.console.show_answer(&answer, &words)
+            relocate::run(context, &client, *id, &addresses).await
         }
         ClusterCommand::Remove { id, consent } => {
             MembershipChange::Remove(*id)

@@ -20,6 +20,7 @@ pub(crate) mod notify;
 pub(crate) mod old_nodes;
 mod own_keys;
 pub(crate) mod registrar;
+mod relocate;
 pub(crate) mod replace;
 pub(crate) mod restore;
 pub(crate) mod serve;

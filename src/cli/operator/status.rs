@@ -1,4 +1,4 @@
-//! `aegis status`: shows the cluster as one of its nodes sees it.
+//! `aegis status`: shows the cluster as its newest leader sees it, and the alarms of all endpoints.
 
 mod absences;
 
@@ -8,9 +8,9 @@ use std::time::Duration;
 use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::{KeptBack, LevelStatus, Member};
 use aegis_answers::committee::CommitteeStatus;
-use aegis_answers::node::ClusterStatus;
-use aegis_client::readings::first_status;
-use aegis_client::{Client, ClientError, NodeAnswer};
+use aegis_answers::node::{Alarm, ClusterStatus};
+use aegis_client::Client;
+use aegis_client::readings::EndpointStatuses;
 use aegis_explain::time::local;
 use aegis_explain::{cluster_health, lost_quorum_remedy};
 use clap::Args;
@@ -21,9 +21,6 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::options::SharedOption as _;
 use crate::terminal::table::TextTable;
-
-/// The time limit for the additional request to the leader.
-const LEADER_PATIENCE: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Args)]
 pub(crate) struct StatusArgs {
@@ -40,46 +37,31 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &StatusArgs) -> Result<
     if args.watch {
         return watch(context, &client, Duration::from_secs(args.interval)).await;
     }
-    let (client, answer) = first_status(&client).await?;
+    let statuses = EndpointStatuses::read(&client).await?;
     if context.wants_json() {
-        return context.console.json_answer(&answer.raw);
+        return context.console.json_answer(&statuses.first_current().raw);
     }
-    let status = ask_leader(&client, answer.value).await?;
-    let absences = absences::describe(&client, &status).await?;
+    let absences = absences::describe(&client, &statuses).await?;
     context
         .console
-        .line(format!("{}{absences}", render(&status)));
+        .line(format!("{}{absences}", render(&with_all_alarms(&statuses))));
     Ok(())
 }
 
-async fn ask(client: &Client) -> Result<ClusterStatus, ClientError> {
-    ask_leader(client, client.status().await?.value).await
-}
-
-/// Prefers the leader's status if it is among the endpoints. Only the leader knows how far its followers are.
-async fn ask_leader(client: &Client, status: ClusterStatus) -> Result<ClusterStatus, ClientError> {
-    let Some(leader) = leader_among(&status, client.endpoints()) else {
-        return Ok(status);
-    };
-    // If the leader does not answer, the first answer is still useful.
-    match client.only(leader, LEADER_PATIENCE)?.status().await {
-        Ok(answer) => Ok(answer.value),
-        Err(_) => Ok(status),
+fn with_all_alarms(statuses: &EndpointStatuses) -> ClusterStatus {
+    let mut shown = statuses.of_leader().value.clone();
+    let own = shown.alarms.clone();
+    for other in statuses.all() {
+        // The state of the members already shows who lacks a leader.
+        let news = other.alarms.iter().filter(|alarm| {
+            alarm.code != "no_leader" && own.iter().all(|own| own.detail != alarm.detail)
+        });
+        shown.alarms.extend(news.map(|alarm| Alarm {
+            detail: format!("on node {}: {}", other.node_id, alarm.detail),
+            ..alarm.clone()
+        }));
     }
-}
-
-/// The endpoint of the leader, unless it is the node that was asked.
-fn leader_among<'e>(
-    status: &ClusterStatus,
-    mut endpoints: impl Iterator<Item = &'e str>,
-) -> Option<&'e str> {
-    let leader = status.leader.filter(|leader| *leader != status.node_id)?;
-    let member = status.member(leader)?;
-    endpoints.find(|endpoint| {
-        endpoint
-            .split_once("://")
-            .is_some_and(|(_, host)| host == member.api_address)
-    })
+    shown
 }
 
 /// Shows the status again and again. On a terminal, each status replaces the last one; elsewhere, it follows the last
@@ -94,34 +76,20 @@ async fn watch(
         let json = context.wants_json();
         let shown = async {
             ticks.tick().await;
-            if json {
-                client
-                    .status()
-                    .await
-                    .map(|status| StatusOutput::Json(status.raw))
-            } else {
-                ask(client)
-                    .await
-                    .map(|status| StatusOutput::Table(Box::new(status)))
-            }
+            EndpointStatuses::read(client).await
         };
         let shown = tokio::select! {
             stopped = tokio::signal::ctrl_c() => return stopped.map_err(Failure::context("cannot listen for signals")),
             shown = shown => shown,
         };
         match shown {
-            Ok(StatusOutput::Json(answer)) => context.console.json_answer(&answer)?,
-            Ok(StatusOutput::Table(status)) => context.console.redraw(render(&status)),
+            Ok(statuses) if json => context.console.json_answer(&statuses.first_current().raw)?,
+            Ok(statuses) => context.console.redraw(render(&with_all_alarms(&statuses))),
             Err(error) if json => return Err(error.into()),
             Err(error) => context.console.redraw(Failure::from(error)),
         }
     }
     Ok(())
-}
-
-enum StatusOutput {
-    Json(NodeAnswer),
-    Table(Box<ClusterStatus>),
 }
 
 /// Renders a status as text.
@@ -299,21 +267,6 @@ mod tests {
         "committee": {"epoch": 0, "view": 4, "primary": 1, "certified": 11, "uncertified": 1},
         "free_bytes": 1000, "version": "0.1.0",
         "alarms": [{"code": "low_space", "detail": "make room\u001b[2J"}]}"#;
-
-    #[test]
-    fn the_leader_is_asked_only_if_its_endpoint_was_given() {
-        let mut status: ClusterStatus = serde_json::from_str(STATUS).unwrap();
-        let given = ["http://h:8013", "http://h:8003"];
-        assert_eq!(
-            leader_among(&status, given.into_iter()),
-            Some("http://h:8003")
-        );
-        assert_eq!(leader_among(&status, ["http://other"].into_iter()), None);
-        status.leader = Some(status.node_id);
-        assert_eq!(leader_among(&status, given.into_iter()), None);
-        status.leader = None;
-        assert_eq!(leader_among(&status, given.into_iter()), None);
-    }
 
     #[test]
     fn a_status_shows_the_leader_and_the_state_of_each_node() {

@@ -69,7 +69,11 @@ impl NodeAlarms {
     /// Returns the alarms that are raised now.
     pub(super) fn current(&self) -> Vec<Alarm> {
         let mut alarms = Vec::from_iter(self.comparisons.fork(&self.raft).map(Fork::alarm));
-        if let Err(detail) = leader(&self.raft.status()) {
+        if self.reports.is_removed() {
+            let problem = "this node was removed from the cluster";
+            let remedy = "stop it, and take it out of the endpoints of all clients";
+            alarms.push(Alarm::new("node_removed", problem).with_remedy(remedy));
+        } else if let Err(detail) = leader(&self.raft.status()) {
             alarms.push(Alarm::new("no_leader", detail));
         }
         alarms.extend(self.shared_seats());

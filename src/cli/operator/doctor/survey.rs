@@ -22,7 +22,7 @@ pub(super) struct Survey {
     status: ClusterStatus,
     committee: Option<CommitteeOverview>,
     visits: Vec<NodeVisit>,
-    /// What the nodes have reported to the one that answered first.
+    /// What the nodes have reported to the first endpoint that knows the leader.
     relayed: Vec<NodeReading>,
 }
 
@@ -130,17 +130,8 @@ impl Survey {
     }
 }
 
-/// Reads the status of any endpoint. If one refuses the token, the others may still accept it.
 async fn any_status(client: &Client) -> Result<(Client, Answer<ClusterStatus>), Failure> {
-    let mut answer = first_status(client).await;
-    for endpoint in client.endpoints().skip(1) {
-        if answer
-            .as_ref()
-            .is_err_and(|error| error.refusal() == TOKEN_REFUSED)
-        {
-            answer = first_status(&client.preferring(endpoint)).await;
-        }
-    }
+    let answer = first_status(client).await;
     answer.map_err(|error| match error.is_unanswered() {
         true => Failure::from(error).noting(&format!(
             "{} in a node's folder says why it does not start",
@@ -180,14 +171,16 @@ fn checked(
 
 /// Combines the statuses of the nodes into the one that knows most.
 fn best_status<'a>(
-    first: &ClusterStatus,
+    first: &'a ClusterStatus,
     statuses: impl Iterator<Item = &'a ClusterStatus> + Clone,
 ) -> ClusterStatus {
     // A leader that was cut off may not know yet that it has a successor.
-    let best = statuses.clone().max_by_key(|status| {
-        let leads = status.leader == Some(status.node_id);
-        (status.leader.is_some(), status.term, leads)
-    });
+    let best = std::iter::once(first)
+        .chain(statuses.clone())
+        .max_by_key(|status| {
+            let leads = status.leader == Some(status.node_id);
+            (status.leader.is_some(), status.term, leads)
+        });
     let best = best.unwrap_or(first).clone();
     // A node with an older version does not know that there is a next level.
     let connected = statuses.filter(|status| status.leader == best.leader);

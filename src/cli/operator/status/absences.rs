@@ -1,13 +1,11 @@
 //! The report after a failure: which nodes were away, and which votes ended meanwhile.
 
-use std::time::Duration;
-
 use aegis_answers::cluster::{Absence, Member};
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::results::{Decision, DecisionList};
+use aegis_client::readings::EndpointStatuses;
 use aegis_client::{Client, ClientError};
 use aegis_explain::time::local;
-use futures::future::join_all;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::terminal::console::plain;
@@ -17,20 +15,23 @@ const SHOWN_FOR: SignedDuration = SignedDuration::from_hours(24);
 /// The number of newest decisions in which votes that ended during an absence are looked up.
 const DECISIONS_READ: usize = 500;
 const VOTES_NAMED_MAX: usize = 10;
-/// The timeout for a request to another node.
-const PATIENCE: Duration = Duration::from_secs(1);
 
 /// Returns a paragraph about the absences of the last day, or an empty text.
 pub(super) async fn describe(
     client: &Client,
-    status: &ClusterStatus,
+    statuses: &EndpointStatuses,
 ) -> Result<String, ClientError> {
-    let others = match away(status).is_empty() {
-        true => other_statuses(client, status).await,
-        false => Vec::new(),
-    };
+    let best = statuses.of_leader();
+    let (client, status) = (client.preferring(&best.raw.endpoint), &best.value);
+    // A node that has just started remembers nothing.
+    let others = statuses.all().filter(|other| {
+        away(status).is_empty()
+            && status
+                .member(other.node_id)
+                .is_some_and(|it| !it.is_silent())
+    });
     // A node that was cut off has missed all others, so the shortest list is that of the majority.
-    let observers = others.iter().filter(|other| !away(other).is_empty());
+    let observers = others.filter(|other| !away(other).is_empty());
     let status = observers
         .min_by_key(|other| away(other).len())
         .unwrap_or(status);
@@ -61,18 +62,6 @@ fn away(status: &ClusterStatus) -> Vec<(&Member, Absence)> {
     let members = status.members.iter();
     let away = members.filter_map(|member| Some((member, member.last_absence?)));
     away.filter(|(_, absence)| absence.until > oldest).collect()
-}
-
-/// Asks the other members among the endpoints, because a node that has just started remembers nothing. Those that do
-/// not answer are left out.
-async fn other_statuses(client: &Client, status: &ClusterStatus) -> Vec<ClusterStatus> {
-    let members = status.members.iter();
-    let others = members.filter(|member| member.id != status.node_id && !member.is_silent());
-    let endpoints = others.map(|member| client.endpoint_of(&member.api_address));
-    let named = endpoints.filter(|endpoint| client.endpoints().any(|named| named == endpoint));
-    let asked = named.map(async |endpoint| client.only(&endpoint, PATIENCE)?.status().await);
-    let answers = join_all(asked).await.into_iter().flatten();
-    answers.map(|answer| answer.value).collect()
 }
 
 /// Names the votes that ended during an absence. `decisions` has the newest ones first.

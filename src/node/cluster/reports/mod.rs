@@ -6,7 +6,7 @@
 
 mod protocol;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
@@ -16,7 +16,7 @@ use aegis_committee::SeatHandle;
 use aegis_config::{AutopilotConfig, Config};
 use aegis_crypto::SeatNo;
 use aegis_ledger::{Level, codec};
-use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
+use aegis_peers::{FailureKind, NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
 use aegis_raft::{RaftMemberRole, RaftNode};
 use aegis_storage::Store;
 use bytes::Bytes;
@@ -58,6 +58,8 @@ pub(crate) struct PeerReports {
     known: Level,
     autopilot: AutopilotConfig,
     last_reports: Mutex<BTreeMap<NodeId, LastReport>>,
+    /// The members that have refused the last question, because this node was removed.
+    refusing: Mutex<BTreeSet<NodeId>>,
     pub(crate) contacts: Arc<Contacts>,
 }
 
@@ -77,6 +79,7 @@ impl PeerReports {
             known: config.known_level(),
             autopilot: config.autopilot.clone(),
             last_reports: Mutex::default(),
+            refusing: Mutex::default(),
             contacts: Arc::default(),
         }
     }
@@ -85,6 +88,22 @@ impl PeerReports {
         self.last_reports
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
+    }
+
+    fn refusing(&self) -> MutexGuard<'_, BTreeSet<NodeId>> {
+        self.refusing.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// A node may never get the entry that removes it. It then believes most of the members that answer.
+    pub(crate) fn is_removed(&self) -> bool {
+        let (own, answers) = (self.raft.id(), self.level_answers());
+        let accepting = answers
+            .iter()
+            .filter(|(id, answer)| *id != own && answer.is_some());
+        let refusing = answers
+            .iter()
+            .filter(|(id, _)| self.refusing().contains(id));
+        self.raft.removed_members().contains(&own.get()) || refusing.count() > accepting.count()
     }
 
     /// Returns what each member last said about the level.
@@ -202,6 +221,10 @@ impl PeerReports {
         let answered = matches!(reply, Ok(_) | Err(PeerError::Refused { .. }));
         self.contacts
             .record(node, answered.then(|| asked_at.elapsed()));
+        match reply.as_ref().map_err(PeerError::kind) {
+            Err(FailureKind::NotAdmitted) => self.refusing().insert(node),
+            _ => self.refusing().remove(&node),
+        };
         let oldest = || (LevelReport::OLDEST, StandbyReport::default());
         match reply {
             // An answer that this version cannot read comes from a newer node. It counts like the answer of a node that

@@ -10,7 +10,7 @@ use super::machine::has_alarm;
 use super::readiness::{behind_s, excessive_lag, is_distrusted};
 use super::{ApiFault, Examination, Finding};
 
-const REPAIR_NETWORK: &str = "repair the network between the nodes; `aegis_peer_failures_total` and the logs show why connections fail";
+const REPAIR_NETWORK: &str = "repair the network between the nodes, or correct a wrong address of a node; `aegis_peer_failures_total` and the logs show why connections fail";
 
 pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
     let unreachable = unreachable_leader(examined);
