@@ -146,6 +146,15 @@ impl Config {
         Some(config)
     }
 
+    #[must_use]
+    pub fn differing_keys(&self, other: &Self) -> BTreeSet<String> {
+        let (own, other) = (self.values(), other.values());
+        let keys = own.keys().chain(other.keys());
+        keys.filter(|key| own.get(*key) != other.get(*key))
+            .cloned()
+            .collect()
+    }
+
     /// Returns the values of all keys. Paths in the folder of the configuration are relative.
     fn values(&self) -> Settings {
         let mut config = self.clone();

@@ -56,6 +56,8 @@ pub struct Config {
     /// The folder of the file that the configuration was read from.
     #[serde(skip)]
     folder: PathBuf,
+    #[serde(skip)]
+    file: Option<PathBuf>,
 }
 
 /// The section `[node]`.
@@ -515,12 +517,23 @@ impl Config {
             autopilot: AutopilotConfig::default(),
             log: LogConfig::default(),
             folder: PathBuf::new(),
+            file: None,
         }
     }
 
     /// Reads a file and the environment, and makes relative paths absolute.
     pub fn load(path: &Path) -> Result<Self, ConfigError> {
-        Self::read(path, environment()?)
+        let file = Some(path.to_owned());
+        Ok(Self {
+            file,
+            ..Self::read(path, environment()?)?
+        })
+    }
+
+    /// The path that was given to [`Config::load`].
+    #[must_use]
+    pub fn file(&self) -> Option<&Path> {
+        self.file.as_deref()
     }
 
     /// Reads a file without the environment, which may be meant for another node. Makes relative paths absolute.

@@ -15,6 +15,7 @@ use super::renewal::Renewal;
 use super::running::stop_limit;
 use super::start::start;
 use super::stop_deadline;
+use crate::alarms::ConfigChanges;
 use crate::changed_files::WatchedFiles;
 use crate::file_budget::FileBudget;
 use crate::observe::logs::{self, LineFormat, Logs};
@@ -140,10 +141,11 @@ async fn run(
         .await
         .context("the task that reports the node's start panicked")?;
     let renewal = node.renewal.clone();
+    let changes = ConfigChanges::new(Arc::new(config));
     let rotate = async {
         loop {
             tokio::select! {
-                Some(()) = hangup.recv() => reload(logs, &renewal),
+                Some(()) = hangup.recv() => reload(logs, &renewal, &changes),
                 () = certificates.changed() => renew(&renewal, "a file has changed"),
             }
         }
@@ -160,7 +162,7 @@ async fn run(
 }
 
 /// Opens the log file and reads the certificates again.
-fn reload(logs: &Logs, renewal: &Renewal) {
+fn reload(logs: &Logs, renewal: &Renewal, changes: &ConfigChanges) {
     if let Err(error) = logs.reopen() {
         tracing::error!(
             target: targets::PROCESS,
@@ -169,6 +171,9 @@ fn reload(logs: &Logs, renewal: &Renewal) {
         );
     }
     renew(renewal, "SIGHUP");
+    if let Some(alarm) = changes.alarm() {
+        tracing::warn!(target: targets::PROCESS, "SIGHUP: {}", alarm.detail);
+    }
 }
 
 fn renew(renewal: &Renewal, cause: &str) {

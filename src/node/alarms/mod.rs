@@ -1,5 +1,6 @@
 //! The problems of a node that need an operator's attention.
 
+mod config_changed;
 mod raised;
 mod set_back;
 mod signing;
@@ -16,6 +17,7 @@ use aegis_ledger::{Genesis, LedgerTime, query};
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
 use aegis_storage::Store;
 
+pub(super) use self::config_changed::ConfigChanges;
 use self::raised::RaisedAlarms;
 pub(super) use self::set_back::SetBackNodes;
 use super::admission::AdmissionControl;
@@ -43,6 +45,7 @@ pub(super) struct NodeAlarms {
     drafting: Arc<Drafting>,
     reports: Arc<PeerReports>,
     set_back: SetBackNodes,
+    config: ConfigChanges,
     raised: Mutex<RaisedAlarms>,
 }
 
@@ -62,6 +65,7 @@ impl NodeAlarms {
             drafting: Arc::clone(&replica.drafting),
             set_back: SetBackNodes::new(setup, replica, Arc::clone(&reports)),
             reports,
+            config: ConfigChanges::new(Arc::clone(&setup.config)),
             raised: Mutex::default(),
         }
     }
@@ -97,6 +101,7 @@ impl NodeAlarms {
         alarms.extend(signing::alarms(&view, &self.genesis).unwrap_or_default());
         alarms.extend(self.api_certificate.alarm(self.raft.id().get()));
         alarms.extend(self.distrusted_nodes());
+        alarms.extend(self.config.alarm());
         self.raised
             .lock()
             .unwrap_or_else(PoisonError::into_inner)

@@ -235,6 +235,22 @@ async fn other_signals_do_not_stop_a_node() {
     .await;
     assert!(cluster.is_alive(1));
     cluster.ready().await;
+
+    let text = fs::read_to_string(&config).unwrap();
+    fs::write(&config, text.replace("[api]", "[api]\nopen_reads = false")).unwrap();
+    let examine = ["doctor", "--config", config.to_str().unwrap()];
+    let said = String::from_utf8(cluster.cli(&examine).stderr).unwrap();
+    assert!(said.contains("changes of `api.open_reads` in"), "{said}");
+    cluster.signal(1, "-HUP");
+    eventually("the log names the key", async || {
+        fs::read_to_string(&log)
+            .ok()?
+            .contains("`api.open_reads`")
+            .then_some(())
+    })
+    .await;
+    fs::write(&config, text).unwrap();
+    cluster.cli_ok(&examine);
 }
 
 /// Nodes with new addresses are found again: a single one with a command, and all of them with their configurations.
