@@ -7,6 +7,7 @@ mod canaries;
 mod committee;
 mod deadlines;
 mod deletions;
+mod disks;
 mod endpoints;
 mod false_entries;
 mod false_members;

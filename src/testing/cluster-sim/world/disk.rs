@@ -1,6 +1,8 @@
 //! Copies a node's folder, or cuts its files as a power loss does.
 
 use std::fs::{self, File};
+use std::ops::Range;
+use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 
 use aegis_sim::random::Random;
@@ -8,6 +10,8 @@ use rustix::fs::{XattrFlags, getxattr, setxattr};
 use rustix::io::Errno;
 
 use crate::protocol::SYNCED_LENGTH;
+
+const PAGE_BYTES: u64 = 4 << 10;
 
 fn files_in(dir: &Path) -> Vec<PathBuf> {
     let mut entries = Vec::from_iter(fs::read_dir(dir).unwrap().map(|it| it.unwrap().path()));
@@ -39,7 +43,8 @@ pub fn sync_all(dir: &Path) {
     }
 }
 
-/// Each file loses none, some or all of what was appended since its last sync, and may have zeros instead.
+/// Each file loses none, some or all of what was appended since its last sync, and may have zeros instead. The rest of
+/// these bytes may have holes.
 pub fn lose_power(dir: &Path, random: &mut Random) {
     for file in files_in(dir) {
         let length = length(&file);
@@ -48,11 +53,27 @@ pub fn lose_power(dir: &Path, random: &mut Random) {
         let lost = unsynced * random.pick(&shares).unwrap() / 1_000;
         let file = File::options().write(true).open(file).unwrap();
         file.set_len(length - lost).unwrap();
+        lose_pages(
+            &file,
+            length - unsynced..length - lost,
+            &mut Random::new(shares[3] ^ length),
+        );
         if random.chance(200) {
             file.set_len(length).unwrap();
         }
     }
     sync_all(dir);
+}
+
+fn lose_pages(file: &File, unsynced: Range<u64>, random: &mut Random) {
+    let permille = *random.pick(&[0, 200, 500]).unwrap();
+    let pages = unsynced.start / PAGE_BYTES..unsynced.end.div_ceil(PAGE_BYTES);
+    for page in pages.filter(|_| random.chance(permille)) {
+        let start = unsynced.start.max(page * PAGE_BYTES);
+        let end = unsynced.end.min((page + 1) * PAGE_BYTES);
+        let zeros = vec![0; (end - start).try_into().unwrap()];
+        file.write_all_at(&zeros, start).unwrap();
+    }
 }
 
 /// Replaces the folder `to` by a durable copy of `from`.
