@@ -14,6 +14,8 @@ use crate::fact::Fact;
 pub const START: Duration = Duration::from_secs(1_893_456_000);
 /// The extended attribute with the length that a file had at its last sync.
 pub const SYNCED_LENGTH: &str = "user.aegis.synced";
+/// The extended attribute of a folder that names another one, with links to the files that it had at its last sync.
+pub const SYNCED_NAMES: &str = "user.aegis.names";
 
 /// The client of connection n is the end 2n, and its server is 2n + 1.
 pub type EndId = usize;

@@ -6,21 +6,25 @@ use std::os::unix::fs::FileExt as _;
 use std::path::{Path, PathBuf};
 
 use aegis_sim::random::Random;
-use rustix::fs::{XattrFlags, getxattr, setxattr};
+use rustix::fs::{XattrFlags, getxattr, removexattr, setxattr};
 use rustix::io::Errno;
 
-use crate::protocol::SYNCED_LENGTH;
+use crate::protocol::{SYNCED_LENGTH, SYNCED_NAMES};
 
 const PAGE_BYTES: u64 = 4 << 10;
 
-fn files_in(dir: &Path) -> Vec<PathBuf> {
+fn entries(dir: &Path) -> impl Iterator<Item = PathBuf> + use<> {
     let mut entries = Vec::from_iter(fs::read_dir(dir).unwrap().map(|it| it.unwrap().path()));
     entries.sort();
+    entries.into_iter()
+}
+
+fn files_in(dir: &Path) -> Vec<PathBuf> {
     let files = |path: PathBuf| match path.is_dir() {
         true => files_in(&path),
         false => vec![path],
     };
-    entries.into_iter().flat_map(files).collect()
+    entries(dir).flat_map(files).collect()
 }
 
 fn length(file: &Path) -> u64 {
@@ -35,8 +39,30 @@ fn synced_length(file: &Path) -> u64 {
     }
 }
 
+/// Each folder keeps its present files, or goes back to those of its last sync.
+fn settle_names(dir: &Path, goes_back: &mut impl FnMut() -> bool) {
+    for folder in entries(dir).filter(|it| it.is_dir()) {
+        settle_names(&folder, goes_back);
+    }
+    let mut links = [0; 4_096];
+    let links = match getxattr(dir, SYNCED_NAMES, &mut links[..]) {
+        Err(Errno::NODATA) => return,
+        length => Path::new(str::from_utf8(&links[..length.unwrap()]).unwrap()),
+    };
+    removexattr(dir, SYNCED_NAMES).unwrap();
+    if goes_back() {
+        for file in entries(dir).filter(|it| it.is_file()) {
+            fs::remove_file(file).unwrap();
+        }
+        for link in entries(links) {
+            fs::rename(&link, dir.join(link.file_name().unwrap())).unwrap();
+        }
+    }
+}
+
 /// Makes everything in a folder durable.
 pub fn sync_all(dir: &Path) {
+    settle_names(dir, &mut || false);
     for file in files_in(dir) {
         let length = length(&file).to_le_bytes();
         setxattr(&file, SYNCED_LENGTH, &length, XattrFlags::empty()).unwrap();
@@ -44,8 +70,10 @@ pub fn sync_all(dir: &Path) {
 }
 
 /// Each file loses none, some or all of what was appended since its last sync, and may have zeros instead. The rest of
-/// these bytes may have holes.
+/// these bytes may have holes. A folder may lose the creations, renames and deletions since its last sync.
 pub fn lose_power(dir: &Path, random: &mut Random) {
+    let mut of_names = Random::new(random.clone().next());
+    settle_names(dir, &mut || of_names.chance(500));
     for file in files_in(dir) {
         let length = length(&file);
         let unsynced = length.saturating_sub(synced_length(&file));

@@ -11,6 +11,7 @@ use rustix::fs::{FileType, XattrFlags, fsetxattr, fstat};
 use super::connections::connections;
 use super::disk::{disk, stalled};
 use super::events::events;
+use super::folders::note_names;
 use super::scheduler::{self, Wait};
 use super::{driver, fail};
 
@@ -40,7 +41,8 @@ extern "C" fn fsync(file: BorrowedFd<'_>) -> c_int {
     }
     match (disk(), length) {
         (Disk::Failing, _) => return fail(libc::EIO),
-        (Disk::Lying, _) | (_, None) => {}
+        (Disk::Lying, _) => {}
+        (_, None) => note_names(file).expect("only files and folders are synced"),
         (_, Some(length)) => {
             let noted = fsetxattr(
                 file,

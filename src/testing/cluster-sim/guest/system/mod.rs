@@ -29,6 +29,7 @@ mod driver;
 mod epoll;
 mod events;
 mod files;
+mod folders;
 mod random;
 mod scheduler;
 mod sleeps;
