@@ -1,7 +1,7 @@
 //! Fetches the ballots that a node has announced, and that the local ledger lacks.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_crypto::Digest;
@@ -112,22 +112,36 @@ pub struct Fetcher {
     pub node: NodeId,
     pub peers: Peers,
     pub kept: Arc<KeptEntries>,
+    /// The entries that are on their way. A second request for them would only make a slow link slower.
+    pub requested: Arc<Mutex<BTreeSet<(NodeId, u64)>>>,
 }
 
 impl Fetcher {
-    /// Returns a notice with the first of these entries that the node still has.
+    /// Returns a notice with the first of these entries that the node still has, or `None` if all are on their way.
     pub(crate) async fn fetch(
         &self,
         from: NodeId,
-        numbers: &BTreeSet<u64>,
-    ) -> Result<Bytes, PeerError> {
+        mut numbers: BTreeSet<u64>,
+    ) -> Result<Option<Bytes>, PeerError> {
         if from == self.node {
-            return Ok(self.notice(numbers));
+            return Ok(Some(self.notice(&numbers)));
         }
-        let request = postcard::to_allocvec(numbers).expect("numbers can be encoded");
-        self.peers
+        let requested = || {
+            self.requested
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+        };
+        numbers.retain(|number| requested().insert((from, *number)));
+        if numbers.is_empty() {
+            return Ok(None);
+        }
+        let request = postcard::to_allocvec(&numbers).expect("numbers can be encoded");
+        let notice = self
+            .peers
             .call(from, FETCH, request.into(), FETCH_TIMEOUT)
-            .await
+            .await;
+        requested().retain(|(node, number)| *node != from || !numbers.contains(number));
+        notice.map(Some)
     }
 
     /// Answers a request to [`FETCH`].

@@ -88,6 +88,7 @@ impl LedgerReplica {
             node: raft.id(),
             peers: peers.clone(),
             kept: Arc::default(),
+            requested: Arc::default(),
         };
         Ok(Self {
             drafting: drafts::open(&raft, &store, &peers, &progress),

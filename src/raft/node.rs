@@ -182,7 +182,9 @@ impl RaftNode {
         let (submitter, queue) =
             Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
         let acknowledgements = Arc::new(Acknowledgements::default());
+        let stop = CancellationToken::new();
         let network = NodeClients {
+            stop: stop.clone(),
             peers: peers.clone(),
             snapshots: snapshots.clone(),
             acknowledgements: Arc::clone(&acknowledgements),
@@ -282,7 +284,6 @@ impl RaftNode {
             )),
         };
 
-        let stop = CancellationToken::new();
         let mut tasks = JoinSet::new();
         let proposer = Proposer::new(
             queue,

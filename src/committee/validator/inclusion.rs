@@ -133,9 +133,9 @@ impl ValidatorLoop {
             let inbox = Arc::clone(&self.context.inbox);
             let observer = Arc::clone(&self.context.observer);
             self.context.runtime.spawn(async move {
-                match fetcher.fetch(from, &numbers).await {
+                match fetcher.fetch(from, numbers).await {
                     Ok(notice) => {
-                        if !inbox.push_notice(from, notice) {
+                        if notice.is_some_and(|notice| !inbox.push_notice(from, notice)) {
                             observer.dropped(Dropped::Flood, 1);
                         }
                     }

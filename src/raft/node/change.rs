@@ -168,6 +168,7 @@ impl RaftNode {
         let unchanged = Precondition::LastMembershipLogId {
             last_membership_log_id: *metrics.membership_config.log_id(),
         };
+        self.await_first_commit().await;
         let changed = self.core.change_membership_if(change, true, [unchanged]);
         written(changed.await)
     }
@@ -231,7 +232,19 @@ impl RaftNode {
         change: ChangeMembers<RawId, MemberAddresses>,
         retain: bool,
     ) -> Result<(), MembershipError> {
+        self.await_first_commit().await;
         written(self.core.change_membership(change, retain).await)
+    }
+
+    /// openraft refuses a change until the leader has committed an entry of its own term.
+    async fn await_first_commit(&self) {
+        let is_settled = |now: &Metrics| {
+            let term = now.local_committed.map(|id| id.leader_id.term);
+            now.current_leader != Some(now.id) || term == Some(now.current_term)
+        };
+        let wait = self.core.wait(Some(self.settings.submit_deadline));
+        // After a timeout, the change itself reports the problem.
+        drop(wait.metrics(is_settled, "the first commit").await);
     }
 }
 

@@ -16,7 +16,7 @@ use futures::future::{BoxFuture, ready};
 use futures::stream::{self, BoxStream};
 use futures::{Stream, StreamExt};
 use openraft::RaftNetworkFactory;
-use openraft::errors::{ReplicationClosed, StreamingError};
+use openraft::errors::{Fatal, ReplicationClosed, StreamingError};
 use openraft::network::{
     Backoff, NetBackoff, NetSnapshot, NetStreamAppend, NetTransferLeader, NetVote, RPCOption,
 };
@@ -26,6 +26,7 @@ use openraft::raft::{
 };
 use openraft::type_config::alias::SnapshotOf;
 use tokio::time::timeout;
+use tokio_util::sync::CancellationToken;
 
 use crate::addresses::MemberAddresses;
 use crate::apply::roster::Roster;
@@ -60,6 +61,7 @@ pub(crate) struct NodeClients {
     pub(crate) replication_timeout: Duration,
     /// The answer to a heartbeat counts for this long.
     pub(crate) lease: Duration,
+    pub(crate) stop: CancellationToken,
     pub(crate) urgent: UrgentCommits,
     pub(crate) roster: Arc<Roster>,
 }
@@ -126,9 +128,16 @@ impl RaftClient {
         let answer = self
             .network
             .peers
-            .call(node_id(self.target), method, body, within)
-            .await;
-        answer.map_err(|error| rpc_error(&error))
+            .call(node_id(self.target), method, body, within);
+        self.until_stop(answer)
+            .await?
+            .map_err(|error| rpc_error(&error))
+    }
+
+    /// openraft lets its calls outlive the core, and they would keep the connections open.
+    async fn until_stop<T>(&self, call: impl Future<Output = T>) -> Result<T, RpcError> {
+        let answer = self.network.stop.run_until_cancelled(call).await;
+        answer.ok_or_else(|| unreachable(&Fatal::<Types>::Stopped))
     }
 
     /// Returns true if appends have lately been waiting for a link that carries them.
@@ -331,7 +340,14 @@ impl NetVote<Types> for RaftClient {
         _: RPCOption,
     ) -> Result<VoteResponse<Types>, RpcError> {
         let peers = &self.network.peers;
-        request_vote(peers, self.target, VOTE, &request, VOTE_TIMEOUT).await
+        self.until_stop(request_vote(
+            peers,
+            self.target,
+            VOTE,
+            &request,
+            VOTE_TIMEOUT,
+        ))
+        .await?
     }
 
     async fn pre_vote(
@@ -340,7 +356,14 @@ impl NetVote<Types> for RaftClient {
         _: RPCOption,
     ) -> Result<VoteResponse<Types>, RpcError> {
         let peers = &self.network.peers;
-        request_vote(peers, self.target, PRE_VOTE, &request, VOTE_TIMEOUT).await
+        self.until_stop(request_vote(
+            peers,
+            self.target,
+            PRE_VOTE,
+            &request,
+            VOTE_TIMEOUT,
+        ))
+        .await?
     }
 }
 

@@ -166,13 +166,16 @@ impl PeerReports {
     }
 
     /// Records on the disk that this node votes. If it is replaced later, it is a standby from then on.
-    fn mark_as_voter(&self) -> std::io::Result<()> {
+    async fn mark_as_voter(&self) -> std::io::Result<()> {
         let members = self.raft.members();
         let mut voters = members
             .iter()
             .filter(|member| member.role == RaftMemberRole::Voter);
         match voters.any(|voter| voter.id == self.raft.id()) && !self.store.is_marked(VOTED_FLAG) {
-            true => self.store.mark(VOTED_FLAG, true),
+            true => {
+                let store = self.store.clone();
+                tokio::task::spawn_blocking(move || store.mark(VOTED_FLAG, true)).await?
+            }
             false => Ok(()),
         }
     }
@@ -292,7 +295,7 @@ impl PeerReports {
 
     /// Asks every member for its state.
     pub(crate) async fn ask_all(&self) {
-        if let Err(error) = self.mark_as_voter() {
+        if let Err(error) = self.mark_as_voter().await {
             tracing::warn!(
                 target: targets::LEVEL, %error,
                 "cannot record on the disk that this node votes; will retry"

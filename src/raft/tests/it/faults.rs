@@ -77,6 +77,14 @@ impl NetworkFaults {
         loss_ppm > 0 && self.next_random() % 1_000_000 < loss_ppm
     }
 
+    /// A cut is silent. TCP loses a single message only if the connection breaks, which the caller notices.
+    fn lost_call(&self) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
+        match self.cuts.lock().unwrap().is_empty() {
+            true => std::future::ready(Err(PeerRefusal::failed("the connection broke"))).boxed(),
+            false => std::future::pending().boxed(),
+        }
+    }
+
     /// The generator SplitMix64.
     fn next_random(&self) -> u64 {
         const STEP: u64 = 0x9e37_79b9_7f4a_7c15;
@@ -106,7 +114,7 @@ impl PeerService for Faulty {
     ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         let (node, faults, peer) = (self.node, Arc::clone(&self.faults), from.node_id.get());
         if faults.loses(peer, node) {
-            return std::future::pending().boxed();
+            return faults.lost_call();
         }
         if method.path() == "/raft/pre-vote" {
             *faults.pre_votes.lock().unwrap().entry(peer).or_default() += 1;
@@ -120,7 +128,7 @@ impl PeerService for Faulty {
         async move {
             let answer = answer.await;
             if faults.loses(node, peer) {
-                std::future::pending::<()>().await;
+                return faults.lost_call().await;
             }
             answer
         }

@@ -205,39 +205,66 @@ async fn a_node_that_lost_its_data_is_refused() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn a_membership_change_survives_the_loss_of_the_leader() {
-    // In each run, the leader is stopped at another moment of its own removal.
-    for entries in 1..=2 {
-        let mut cluster = RaftCluster::founded(3, test_settings()).await;
-        let old = cluster.leader().await;
-        let others: Vec<_> = [1, 2, 3]
-            .into_iter()
-            .filter(|number| *number != old)
-            .collect();
-        let begin = cluster.status(old).last_index.unwrap();
-        let raft = cluster.raft(old).clone();
-        let removal = tokio::spawn(async move { raft.remove(id(old)).await });
-        let has_begun =
-            |status: &aegis_raft::RaftStatus| status.last_index >= Some(begin + entries);
-        cluster.raft(old).watch().wait_for(has_begun).await.unwrap();
-        cluster.kill(old).await;
-        removal.await.unwrap().ok();
+    let mut cluster = RaftCluster::founded(3, test_settings()).await;
+    let old = cluster.leader().await;
+    let others: Vec<_> = [1, 2, 3]
+        .into_iter()
+        .filter(|number| *number != old)
+        .collect();
+    let begin = cluster.status(old).last_index.unwrap();
+    let raft = cluster.raft(old).clone();
+    let removal = tokio::spawn(async move { raft.remove(id(old)).await });
+    let has_begun = |status: &aegis_raft::RaftStatus| status.last_index > Some(begin);
+    cluster.raft(old).watch().wait_for(has_begun).await.unwrap();
+    cluster.kill(old).await;
+    removal.await.unwrap().ok();
 
-        let new = cluster.leader_among(&others).await;
-        cluster.submit(new, "in between").await.unwrap();
-        // Whether or not the removal took effect, it can be repeated now, and the cluster works.
-        eventually("the removal", async || {
-            match cluster.raft(new).remove(id(old)).await {
-                Ok(()) | Err(MembershipError::NotMember { .. }) => Some(()),
-                Err(_) => None,
-            }
-        })
-        .await;
-        eventually("the final members", async || {
-            (members(&cluster, new) == (others.clone(), vec![])).then_some(())
-        })
-        .await;
-        assert_eq!(cluster.agreed(&others).await, ["in between"]);
-    }
+    let new = cluster.leader_among(&others).await;
+    cluster.submit(new, "in between").await.unwrap();
+    // Whether or not the removal took effect, it can be repeated now, and the cluster works.
+    eventually("the removal", async || {
+        match cluster.raft(new).remove(id(old)).await {
+            Ok(()) | Err(MembershipError::NotMember { .. }) => Some(()),
+            Err(_) => None,
+        }
+    })
+    .await;
+    eventually("the final members", async || {
+        (members(&cluster, new) == (others.clone(), vec![])).then_some(())
+    })
+    .await;
+    assert_eq!(cluster.agreed(&others).await, ["in between"]);
+}
+
+/// A replacement takes two entries, and has six voters between them.
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn the_next_leader_finishes_a_replacement() {
+    let mut cluster = RaftCluster::founded(5, test_settings()).await;
+    let (old, dead) = (cluster.leader().await, cluster.follower().await);
+    cluster.start(6).await;
+    let raft = cluster.raft(old).clone();
+    raft.add_learner(id(6), cluster.node(6)).await.unwrap();
+    cluster.agreed(&cluster.numbers()).await;
+    cluster.kill(dead).await;
+    let others = Vec::from_iter((1..=6).filter(|it| ![old, dead].contains(it)));
+    let begin = cluster.status(old).last_index;
+    eventually("the first entry", async || {
+        let mut watch = cluster.raft(others[0]).watch();
+        tokio::select! {
+            biased;
+            begun = watch.wait_for(|status| status.last_index > begin) => begun,
+            _ = raft.replace_voter(id(dead), id(6)) => None,
+        }
+    })
+    .await;
+    drop(raft);
+    cluster.kill(old).await;
+    let new = cluster.leader_among(&others).await;
+    let voters = Vec::from_iter((1..=6).filter(|it| *it != dead));
+    eventually("the final members", async || {
+        (members(&cluster, new) == (voters.clone(), vec![dead])).then_some(())
+    })
+    .await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
