@@ -58,10 +58,10 @@ def device(host, stack):
     return tun, inside
 
 
-def route(devices, condition, received):
+def route(devices, condition, received, stop):
     travelling, busy_until = [], {}
-    while True:
-        wait = max(0, travelling[0][0] - time.monotonic()) if travelling else None
+    while not stop.is_set():
+        wait = max(0, travelling[0][0] - time.monotonic()) if travelling else 0.1
         for tun in select.select(devices.values(), [], [], wait)[0]:
             packet, now = os.read(tun, 65536), time.monotonic()
             source, target, arrival = packet[15], packet[19], now
@@ -87,7 +87,11 @@ class Cluster:
         self.hosts = {host: device(host, stack) for host in [*NODES, OPERATOR]}
         self.received = dict.fromkeys(NODES, 0)
         devices = {host: tun for host, (tun, _) in self.hosts.items()}
-        threading.Thread(target=route, args=(devices, condition, self.received), daemon=True).start()
+        stop = threading.Event()
+        router = threading.Thread(target=route, args=(devices, condition, self.received, stop))
+        router.start()
+        stack.callback(router.join)
+        stack.callback(stop.set)
         delay = f"-DDELAY={int(condition.get('sync', 0) * 1e6)}"
         run("cc", "-shared", "-fPIC", delay, "-o", "syncs.so", "-xc", "-", input=SLOW_SYNCS)
         self.tls = ssl.create_default_context(cafile="c/ca.pem")
@@ -159,7 +163,7 @@ def trial(cluster):
     before = cluster.received[leader]
     cluster.start(leader)
     cluster.await_reads("its return")
-    print(f"it has missed 900,000 bytes of proposals and a vote, and got {cluster.received[leader] - before:,}")
+    print(f"it has missed 900,000 bytes of proposals and two votes, and got {cluster.received[leader] - before:,}")
 
 
 def main():

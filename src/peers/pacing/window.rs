@@ -54,8 +54,11 @@ impl SendWindow {
             self.round_trips.push_front(took);
             self.round_trips.truncate(ROUND_TRIPS_KEPT);
         }
-        let delay = took.saturating_sub(self.round_trip().unwrap_or_default());
-        let fitting = self.bytes as u128 * QUEUE_DELAY.as_micros() / delay.as_micros().max(1);
+        let round_trip = self.round_trip().unwrap_or_default();
+        let delay = took.saturating_sub(round_trip);
+        // TCP with BBR spreads a burst over a third of a round trip, even on an empty link.
+        let delay_max = QUEUE_DELAY.max(round_trip / 2);
+        let fitting = self.bytes as u128 * delay_max.as_micros() / delay.as_micros().max(1);
         // A window that was not used up says nothing about a larger one.
         let growth = if self.room() == 0 { 2 } else { 1 };
         self.bytes = usize::try_from(fitting)
