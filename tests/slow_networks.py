@@ -20,8 +20,10 @@ import tempfile
 import threading
 import time
 import urllib.request
+from typing import Any, Optional
 
-CONDITIONS = {
+Condition = dict[str, float]
+CONDITIONS: dict[str, Condition] = {
     "fast": {},
     "distance": {"round_trip": 0.3},
     "bandwidth": {"bytes_per_s": 125_000},
@@ -38,11 +40,15 @@ int fdatasync(int fd) { usleep(DELAY); return syscall(SYS_fdatasync, fd); }
 """
 
 
-def run(*words, **options):
-    return subprocess.run(words, check=True, text=True, stdout=subprocess.PIPE, **options).stdout
+def run(*words: str, input: str = "", env: Optional[dict[str, str]] = None) -> str:
+    return subprocess.run(words, check=True, text=True, stdout=subprocess.PIPE, input=input, env=env).stdout
 
 
-def device(host, stack):
+def absolute(path: str) -> str:
+    return os.path.abspath(path)
+
+
+def device(host: int, stack: contextlib.ExitStack) -> tuple[int, list[str]]:
     """Gives a host an address. Returns its device, and the words that run a command there."""
     name, inside = f"aegis{host}", []
     tun = os.open("/dev/net/tun", os.O_RDWR)
@@ -58,8 +64,9 @@ def device(host, stack):
     return tun, inside
 
 
-def route(devices, condition, received, stop):
-    travelling, busy_until = [], {}
+def route(devices: dict[int, int], condition: Condition, received: dict[int, int], stop: threading.Event) -> None:
+    travelling: list[tuple[float, int, bytes]] = []
+    busy_until: dict[tuple[str, int], float] = {}
     while not stop.is_set():
         wait = max(0, travelling[0][0] - time.monotonic()) if travelling else 0.1
         for tun in select.select(devices.values(), [], [], wait)[0]:
@@ -82,8 +89,9 @@ def route(devices, condition, received, stop):
 
 
 class Cluster:
-    def __init__(self, binary, condition, stack):
-        self.binary, self.stack, self.running = binary, stack, {}
+    def __init__(self, binary: str, condition: Condition, stack: contextlib.ExitStack) -> None:
+        self.binary, self.stack = binary, stack
+        self.running: dict[int, subprocess.Popen[bytes]] = {}
         self.hosts = {host: device(host, stack) for host in [*NODES, OPERATOR]}
         self.received = dict.fromkeys(NODES, 0)
         devices = {host: tun for host, (tun, _) in self.hosts.items()}
@@ -98,21 +106,21 @@ class Cluster:
         with open("c/operator/admin.token") as token:
             self.headers = {"Authorization": f"Bearer {token.read().strip()}", "Content-Type": "application/json"}
 
-    def start(self, node):
+    def start(self, node: int) -> None:
         serve = ["env", "LD_PRELOAD=./syncs.so", self.binary, "serve", f"--config=c/node-{node}/node.toml"]
         with open(f"node-{node}.log", "a") as log:
             process = subprocess.Popen(self.hosts[node][1] + serve, stdout=log, stderr=log)
         self.running[node] = self.stack.enter_context(process)
         self.stack.callback(process.kill)
 
-    def ask(self, node, path, body=None):
+    def ask(self, node: int, path: str, body: Any = None) -> Any:
         data = body and json.dumps(body).encode()
         url = f"https://10.99.0.{node}:8003/api/v1/consensus{path}"
         request = urllib.request.Request(url, data, self.headers)
         with urllib.request.urlopen(request, context=self.tls, timeout=30) as answer:
             return json.load(answer)
 
-    def await_reads(self, event):
+    def await_reads(self, event: str) -> None:
         began = time.monotonic()
         for node in self.running:
             while True:
@@ -125,14 +133,14 @@ class Cluster:
                     time.sleep(0.02)
         print(f"all nodes answer {time.monotonic() - began:.2f} s after {event}")
 
-    def write_and_read(self, count, size):
+    def write_and_read(self, count: int, size: int) -> None:
         for number in range(count):
             node = list(self.running)[number % len(self.running)]
             content = {"noise": random.randbytes(size // 2).hex()}
             document = {"title": "Roof", "description": "", "type": "decision", "content": content}
             self.ask(node, "/proposals/" + self.ask(node, "/proposals", document)["proposal_id"])
 
-    def command(self, *words):
+    def command(self, *words: str) -> str:
         settings = {
             "AEGIS_ENDPOINT": ",".join(f"https://10.99.0.{node}:8003" for node in self.running),
             "AEGIS_TOKEN_FILE": "c/operator/admin.token",
@@ -141,7 +149,7 @@ class Cluster:
         }
         return run(self.binary, *words, env=settings)
 
-    def work(self):
+    def work(self) -> int:
         """No request may fail, and the leader must stay. Returns the leader."""
         node = min(self.running)
         before = self.ask(node, "/status")
@@ -151,7 +159,7 @@ class Cluster:
         return next(it for it in self.running if self.ask(it, "/status")["role"] == "leader")
 
 
-def trial(cluster):
+def trial(cluster: Cluster) -> None:
     for node in NODES:
         cluster.start(node)
     cluster.await_reads("the start")
@@ -166,11 +174,11 @@ def trial(cluster):
     print(f"it has missed 900,000 bytes of proposals and two votes, and got {cluster.received[leader] - before:,}")
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("binary", type=os.path.abspath)
+    parser.add_argument("binary", type=absolute)
     parser.add_argument("condition", choices=CONDITIONS)
-    parser.add_argument("--init-with", type=os.path.abspath, help="another binary that creates the files")
+    parser.add_argument("--init-with", type=absolute, help="another binary that creates the files")
     options = parser.parse_args()
     os.chdir(tempfile.mkdtemp(prefix="aegis-slow-"))
     print("the logs are in", os.getcwd())

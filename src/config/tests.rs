@@ -106,7 +106,16 @@ fn the_examples_show_the_defaults() {
             ..example.storage
         };
         assert_eq!(storage, least.storage);
-        assert_eq!(example.raft, least.raft);
+        // The lease of released versions was too short for distant nodes.
+        let election_timeout_ms_max = least.raft.election_timeout_ms_max;
+        assert!([600, election_timeout_ms_max].contains(&example.raft.election_timeout_ms_max));
+        assert_eq!(
+            RaftConfig {
+                election_timeout_ms_max,
+                ..example.raft
+            },
+            least.raft
+        );
         assert_eq!(
             CommitteeConfig {
                 key: None,

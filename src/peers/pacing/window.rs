@@ -7,11 +7,14 @@ use std::time::Duration;
 const QUEUE_DELAY: Duration = Duration::from_millis(100);
 const BYTES_MIN: usize = 8 << 10;
 const BYTES_MAX: usize = 16 << 20;
-const ROUND_TRIPS_KEPT: usize = 8;
+const ROUND_TRIPS_KEPT: usize = 4;
+/// After this many full windows, senders wait for a ping on the empty link, since the route may have changed.
+const FULL_WINDOWS_MAX: u32 = 8;
 
 pub(super) struct SendWindow {
     bytes: usize,
     unconfirmed: usize,
+    full_windows: u32,
     /// The times of the last pings that had little data ahead of them.
     round_trips: VecDeque<Duration>,
 }
@@ -21,6 +24,7 @@ impl Default for SendWindow {
         Self {
             bytes: 2 * BYTES_MIN,
             unconfirmed: 0,
+            full_windows: 0,
             round_trips: VecDeque::new(),
         }
     }
@@ -32,11 +36,14 @@ impl SendWindow {
     }
 
     pub(super) const fn room(&self) -> usize {
+        if self.full_windows >= FULL_WINDOWS_MAX {
+            return 0;
+        }
         self.bytes.saturating_sub(self.unconfirmed)
     }
 
     pub(super) const fn needs_ping(&self) -> bool {
-        2 * self.unconfirmed >= self.bytes
+        2 * self.room() <= self.bytes
     }
 
     pub(super) fn round_trip(&self) -> Option<Duration> {
@@ -49,8 +56,10 @@ impl SendWindow {
 
     /// Records the answer to a ping that has followed `bytes` bytes.
     pub(super) fn confirm(&mut self, bytes: usize, took: Duration) {
-        // The smallest window counts too. Otherwise a route that has become longer would look like a queue for ever.
-        if bytes < BYTES_MIN || self.bytes == BYTES_MIN || self.round_trip() > Some(took) {
+        let is_full = self.unconfirmed >= self.bytes;
+        self.full_windows += u32::from(is_full);
+        if bytes < BYTES_MIN {
+            self.full_windows = 0;
             self.round_trips.push_front(took);
             self.round_trips.truncate(ROUND_TRIPS_KEPT);
         }
@@ -60,7 +69,7 @@ impl SendWindow {
         let delay_max = QUEUE_DELAY.max(round_trip / 2);
         let fitting = self.bytes as u128 * delay_max.as_micros() / delay.as_micros().max(1);
         // A window that was not used up says nothing about a larger one.
-        let growth = if self.room() == 0 { 2 } else { 1 };
+        let growth = if is_full { 2 } else { 1 };
         self.bytes = usize::try_from(fitting)
             .unwrap_or(usize::MAX)
             .clamp(self.bytes / 2, self.bytes * growth)
@@ -73,16 +82,15 @@ impl SendWindow {
 mod tests {
     use super::*;
 
-    /// Returns the time for which the last of many full windows occupies the link.
+    /// Returns the time for which the window occupies the link after many full ones.
     fn saturate(window: &mut SendWindow, bytes_per_s: u64, round_trip_ms: u64) -> u128 {
-        let mut delay = Duration::ZERO;
-        for _ in 0..50 {
+        let delay = |bytes| Duration::from_micros(bytes as u64 * 1_000_000 / bytes_per_s);
+        for _ in 0..100 {
             let bytes = window.room();
             window.send(bytes);
-            delay = Duration::from_micros(bytes as u64 * 1_000_000 / bytes_per_s);
-            window.confirm(bytes, delay + Duration::from_millis(round_trip_ms));
+            window.confirm(bytes, delay(bytes) + Duration::from_millis(round_trip_ms));
         }
-        delay.as_millis()
+        delay(window.bytes).as_millis()
     }
 
     #[test]
@@ -97,7 +105,7 @@ mod tests {
         ] {
             let delay_ms = saturate(window, bytes_per_s, round_trip_ms);
             assert!(
-                (90..=400).contains(&delay_ms),
+                (90..=160).contains(&delay_ms),
                 "{delay_ms} ms at {bytes_per_s}"
             );
         }
