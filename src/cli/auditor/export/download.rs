@@ -62,29 +62,20 @@ pub(super) struct Exporter<'e> {
 }
 
 impl<'e> Exporter<'e> {
-    /// Saves the genesis document and the committees.
-    pub(super) async fn new(
+    /// Saves the genesis document.
+    pub(super) fn new(
         client: &'e Client,
         folder: ExportFolder<'e>,
         trust: &'e ExportTrust,
         earlier: &'e Manifest,
     ) -> Result<Self, Failure> {
         folder.write(GENESIS, &String::from_utf8_lossy(trust.genesis.bytes()))?;
-        let mut epochs = None;
-        if trust.has_committee(client).await? {
-            let changes = committee_changes(client).await?;
-            epochs = Some(trust.epochs(&changes)?);
-            let lines = changes
-                .into_iter()
-                .map(|it| format!("{}\n", serde_json::Value::from(it)));
-            folder.write(COMMITTEES, &lines.collect::<String>())?;
-        }
         Ok(Self {
             client,
             folder,
             trust,
             earlier,
-            epochs,
+            epochs: None,
             bundled: BTreeSet::new(),
             certified: BTreeMap::new(),
             counts: ExportCounts::default(),
@@ -96,6 +87,7 @@ impl<'e> Exporter<'e> {
         self.counts.decisions = self
             .save_list(results::DECISIONS.target().largest_pages(), DECISIONS)
             .await?;
+        self.save_committees().await?;
         self.folder.create(PROPOSALS)?;
         let mut progress = console.progress("decisions", self.counts.decisions);
         for (listed, done) in self.folder.lines::<Decision>(DECISIONS)?.iter().zip(1..) {
@@ -277,11 +269,27 @@ impl<'e> Exporter<'e> {
         }
     }
 
-    async fn save_checkpoint(&self) -> Result<(), Failure> {
-        let Some(epochs) = &self.epochs else {
+    /// The committee can change during an export, so this must follow the download of what it has signed.
+    async fn save_committees(&mut self) -> Result<Option<&Epochs>, Failure> {
+        if self.trust.has_committee(self.client).await? {
+            let changes = committee_changes(self.client).await?;
+            self.epochs = Some(self.trust.epochs(&changes)?);
+            let lines = changes
+                .into_iter()
+                .map(|it| format!("{}\n", serde_json::Value::from(it)));
+            self.folder.write(COMMITTEES, &lines.collect::<String>())?;
+        }
+        Ok(self.epochs.as_ref())
+    }
+
+    async fn save_checkpoint(&mut self) -> Result<(), Failure> {
+        if self.epochs.is_none() {
+            return Ok(());
+        }
+        let Some(note) = existing(self.client.checkpoint().await)? else {
             return Ok(());
         };
-        let Some(note) = existing(self.client.checkpoint().await)? else {
+        let Some(epochs) = self.save_committees().await? else {
             return Ok(());
         };
         let refused =

@@ -49,7 +49,7 @@ pub(crate) async fn run(
         space_id: trust.space.clone(),
     };
     let earlier = prepare(folder, &head)?;
-    let exporter = Exporter::new(&client, folder, &trust, &earlier).await?;
+    let exporter = Exporter::new(&client, folder, &trust, &earlier)?;
     let counts = exporter.run(&mut context.console).await?;
     let manifest = folder.digests()?.text();
     folder.write(MANIFEST, &manifest)?;
