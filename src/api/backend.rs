@@ -124,6 +124,9 @@ pub trait Backend: Send + Sync + 'static {
     /// The members that report a seat in the committee, each with its seat.
     fn seats_by_node(&self) -> Vec<(NodeNumber, SeatNo)>;
 
+    /// Asks the members for their seats now. The last answers can be some seconds old.
+    fn refresh_seats(&self) -> BoxFuture<'_, ()>;
+
     /// Takes a node out of the cluster; answers once the change is committed.
     fn remove(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>>;
 

@@ -121,6 +121,7 @@ impl Service {
         let Some(committee) = SeatCount::new(record.seats.len()) else {
             return Ok(());
         };
+        backend.refresh_seats().await;
         let Some((seat, left)) = seats_left_without(&backend.seats_by_node(), node, committee)
         else {
             return Ok(());

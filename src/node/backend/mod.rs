@@ -328,6 +328,10 @@ match tokio::fs::read_to_string(&self.authority).await {
         self.members.is_witness(node)
     }
 
+    fn refresh_seats(&self) -> BoxFuture<'_, ()> {
+        self.reports.ask_all().boxed()
+    }
+
     fn seats_by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
         self.members.seats_by_node()
     }

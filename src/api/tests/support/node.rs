@@ -446,6 +446,10 @@ impl Backend for TestNode {
         node == NodeNumber(9)
     }
 
+    fn refresh_seats(&self) -> BoxFuture<'_, ()> {
+        Box::pin(async {})
+    }
+
     fn seats_by_node(&self) -> Vec<(NodeNumber, SeatNo)> {
         Vec::new()
     }
