@@ -128,6 +128,8 @@ fn unconfirmed_tables_do_not_make_a_seat_forget_its_history() {
         query::core(&store.view()).unwrap().audit_entries - 1
     });
     let (anchor, mut genuine) = (audit_entry(&fork.cluster, WITNESS, last), None);
+    // Without a majority, a leader sends a snapshot only until its lease ends.
+    fork.cluster.set("raft.election_timeout_ms_max", 20_000);
     fork.force_snapshot(|cluster| genuine = Some(forge(cluster, last, &anchor)));
 
     let cluster = &mut fork.cluster;
