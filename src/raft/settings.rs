@@ -14,7 +14,7 @@ pub struct RaftSettings {
     pub election_timeout_min: Duration,
     /// The longest time without a leader after which a follower starts an election. For the same time after a
     /// heartbeat, followers vote for no other node (the leader's lease). So a silent leader is replaced after this time
-    /// plus a random time between the two limits. Two round trips and a heartbeat must fit into it. Default: 850 ms.
+    /// plus a random time between the two limits. Two round trips and two heartbeats must fit into it. Default: 850 ms.
     pub election_timeout_max: Duration,
     /// A replication stream that does not advance for this time is closed and opened again. It must be longer than the
     /// slowest disk sync of a follower. Default: 2 s.

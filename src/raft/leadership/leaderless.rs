@@ -43,7 +43,7 @@ pub struct ConfirmedCommit {
 
 /// The background task that checks whether there is a leader.
 pub(crate) struct LeaderCheck {
-    /// Two round trips fit into this time, and a check needs three.
+    /// The leader's lease. A check can take three round trips, so it waits for two leases.
     pub(crate) lease: Duration,
     pub(crate) leader_access: LeaderAccess,
     pub(crate) barriers: ReadBarriers,
