@@ -54,6 +54,7 @@ use crate::settings::{RaftSettings, SettingsError};
 use crate::snapshot::Snapshots;
 use crate::snapshot::guard::SnapshotGuard;
 use crate::status::{Leaderless, RaftStatus, StatusWatch, fatal};
+use crate::submit::congestion::CongestedWrites;
 use crate::submit::{Proposer, RaftSubmitError, Submitter};
 use crate::types::{RawId, Types, node_id};
 
@@ -102,6 +103,7 @@ pub struct RaftNode {
     acknowledgements: Arc<Acknowledgements>,
     backlog: watch::Receiver<Backlog>,
     unfinished: UnfinishedWrites,
+    congested: CongestedWrites,
     barriers: ReadBarriers,
     machine_reader: MachineReader,
     leader_confirmed: watch::Receiver<bool>,
@@ -343,6 +345,7 @@ impl RaftNode {
             acknowledgements,
             backlog,
             unfinished,
+            congested: CongestedWrites::default(),
             barriers,
             machine_reader,
             leader_confirmed,
@@ -454,7 +457,19 @@ impl RaftNode {
     /// Submits a command and waits until it is committed and applied.
     pub async fn submit(&self, payload: Bytes) -> Result<Committed, RaftSubmitError> {
         let mut results = self.submitter.submit(vec![payload]).await?;
-        results.pop().expect("one command has one result")
+        let result = results.pop().expect("one command has one result");
+        if let Err(RaftSubmitError::Unknown { after }) = result {
+            self.congested.record(after, &self.handlers.screening.peers);
+        }
+        result
+    }
+
+    /// Returns the deadline of writes, if one has lately missed it on a full link.
+    #[must_use]
+    pub fn missed_deadline(&self) -> Option<Duration> {
+        self.congested
+            .is_recent()
+            .then_some(self.settings.submit_deadline)
     }
 
     /// Submits several commands and returns a result for each. Other commands may come between them in the log, and one

@@ -1,6 +1,7 @@
 //! The problems of a node that need an operator's attention.
 
 mod config_changed;
+mod links;
 mod raised;
 mod set_back;
 mod signing;
@@ -91,6 +92,7 @@ impl NodeAlarms {
         alarms.extend(self.ledger_time_ahead());
         alarms.extend(founding::alarm(&self.store));
         alarms.extend(self.disk_alarms());
+        alarms.extend(self.raft.missed_deadline().map(links::alarm));
         alarms.extend(snapshots::alarms(self.raft.status()));
         alarms.extend(self.comparisons.alarms());
         alarms.extend(drafts::alarms(&self.drafting));

@@ -129,8 +129,8 @@ impl Peers {
         self.pool.read().keys().copied().collect()
     }
 
-    /// Sends `body` to `method` on the node `to`, and waits for the answer. `timeout` limits the whole call, but large
-    /// messages postpone it while they advance. If the connection is down and waits for its next attempt, the call fails at
+    /// Sends `body` to `method` on the node `to`, and waits for the answer. The call may take a round trip and `timeout`,
+    /// and longer while large messages advance. If the connection is down and waits for its next attempt, the call fails at
     /// once.
     ///
     /// After an error, [`PeerError::is_without_effect`] tells whether it is safe to repeat the call.
@@ -226,6 +226,9 @@ impl Peers {
             Some(entry) => Arc::clone(entry.link(method.lane())),
             None => return Err(PeerError::UnknownPeer { node }),
         };
+        // A peer can delay its answers to pings, but no connection is made over a longer round trip than this.
+        let longest = self.pool.endpoint.limits().connect_timeout;
+        let round_trip = link.status().round_trip.unwrap_or_default().min(longest);
         Ok(Exchange {
             endpoint: Arc::clone(&self.pool.endpoint),
             runtime: self.pool.runtime.clone(),
@@ -233,7 +236,7 @@ impl Peers {
             node,
             method,
             timeout,
-            silence: SilenceTimeout::new(timeout),
+            silence: SilenceTimeout::new(timeout + round_trip),
         })
     }
 

@@ -9,7 +9,7 @@ use std::time::Duration;
 use aegis_peers::Peers;
 use futures::future::join_all;
 use openraft::async_runtime::watch::WatchReceiver as _;
-use tokio::time::{MissedTickBehavior, interval};
+use tokio::time::{MissedTickBehavior, interval, timeout};
 use tokio_util::sync::CancellationToken;
 
 use crate::apply::state::Core;
@@ -67,7 +67,7 @@ impl ClockWatch {
             .peers
             .call(node_id(peer), CLOCK, request, QUERY_TIMEOUT);
         // The comparison ignores peers that cannot be reached or run an older version.
-        if let Ok(answer) = answer.await
+        if let Ok(Ok(answer)) = timeout(QUERY_TIMEOUT, answer).await
             && let Ok(ClockAnswer::V1 { clock_ms }) = wire::decode(&answer)
         {
             self.offsets.record_clock(peer, clock_ms);

@@ -6,29 +6,45 @@ use std::collections::VecDeque;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-/// A write that takes longer than this has stalled.
-const STALLED_AFTER: Duration = Duration::from_secs(3);
+/// A write has stalled if it takes this many times as long as usual. RocksDB holds writes back for several syncs when it
+/// replaces its log file.
+const STALL_FACTOR: u32 = 20;
+const STALL_MIN: Duration = Duration::from_secs(3);
+const STALL_MAX: Duration = Duration::from_secs(30);
+const DURATIONS_KEPT: usize = 8;
 
-/// The times at which the unfinished writes to the log began. The store finishes writes in this order. Raft limits the
-/// number of writes that wait.
 #[derive(Clone, Default)]
-pub(crate) struct UnfinishedWrites(Arc<Mutex<VecDeque<Instant>>>);
+pub(crate) struct UnfinishedWrites(Arc<Mutex<WriteTimes>>);
+
+#[derive(Default)]
+struct WriteTimes {
+    /// The store finishes writes in this order. Raft limits the number of writes that wait.
+    began: VecDeque<Instant>,
+    last_durations: VecDeque<Duration>,
+}
 
 impl UnfinishedWrites {
-    fn times(&self) -> MutexGuard<'_, VecDeque<Instant>> {
+    fn times(&self) -> MutexGuard<'_, WriteTimes> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
     /// Counts a write as unfinished until the returned value is dropped.
     pub(crate) fn begin(&self) -> UnfinishedWrite {
-        self.times().push_back(Instant::now());
+        self.times().began.push_back(Instant::now());
         UnfinishedWrite(self.clone())
     }
 
     /// Returns how long the oldest write has been waiting, if it has stalled.
     pub(crate) fn stall(&self) -> Option<Duration> {
-        let waited = self.times().front().map(Instant::elapsed);
-        waited.filter(|waited| *waited > STALLED_AFTER)
+        let times = self.times();
+        let usual = times
+            .last_durations
+            .iter()
+            .min()
+            .copied()
+            .unwrap_or_default();
+        let waited = times.began.front()?.elapsed();
+        (waited > (usual * STALL_FACTOR).clamp(STALL_MIN, STALL_MAX)).then_some(waited)
     }
 }
 
@@ -36,6 +52,10 @@ pub(crate) struct UnfinishedWrite(UnfinishedWrites);
 
 impl Drop for UnfinishedWrite {
     fn drop(&mut self) {
-        self.0.times().pop_front();
+        let mut times = self.0.times();
+        if let Some(began) = times.began.pop_front() {
+            times.last_durations.push_front(began.elapsed());
+            times.last_durations.truncate(DURATIONS_KEPT);
+        }
     }
 }

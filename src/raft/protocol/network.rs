@@ -140,6 +140,16 @@ impl RaftClient {
         answer.ok_or_else(|| unreachable(&Fatal::<Types>::Stopped))
     }
 
+    async fn request_vote(
+        &self,
+        method: aegis_peers::PeerMethod,
+        request: &VoteRequest<Types>,
+    ) -> Result<VoteResponse<Types>, RpcError> {
+        let peers = &self.network.peers;
+        let answer = request_vote(peers, self.target, method, request, VOTE_TIMEOUT);
+        self.until_stop(answer).await?
+    }
+
     /// Returns true if appends have lately been waiting for a link that carries them.
     fn is_sending(&self) -> bool {
         let status = self.network.peers.status(node_id(self.target));
@@ -339,15 +349,7 @@ impl NetVote<Types> for RaftClient {
         request: VoteRequest<Types>,
         _: RPCOption,
     ) -> Result<VoteResponse<Types>, RpcError> {
-        let peers = &self.network.peers;
-        self.until_stop(request_vote(
-            peers,
-            self.target,
-            VOTE,
-            &request,
-            VOTE_TIMEOUT,
-        ))
-        .await?
+        self.request_vote(VOTE, &request).await
     }
 
     async fn pre_vote(
@@ -355,15 +357,7 @@ impl NetVote<Types> for RaftClient {
         request: VoteRequest<Types>,
         _: RPCOption,
     ) -> Result<VoteResponse<Types>, RpcError> {
-        let peers = &self.network.peers;
-        self.until_stop(request_vote(
-            peers,
-            self.target,
-            PRE_VOTE,
-            &request,
-            VOTE_TIMEOUT,
-        ))
-        .await?
+        self.request_vote(PRE_VOTE, &request).await
     }
 }
 

@@ -10,6 +10,7 @@
 //! there are few large batches instead of many small ones.
 
 mod batch;
+pub(crate) mod congestion;
 mod pace;
 mod proposer;
 

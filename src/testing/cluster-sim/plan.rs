@@ -103,7 +103,7 @@ impl Plan {
             let is_only_work = plan.replaced.is_none() && !plan.restores && !plan.deletes;
             plan.founds = random.chance(600) && is_only_work && has_committee && level > 1;
         }
-        if random.chance(300) && plan.lies.is_empty() {
+        if random.chance(300) {
             plan.slowness = random.pick(&Slowness::ALL).copied();
             // An inspection times the syncs itself.
             plan.inspects_disks = false;

@@ -48,6 +48,10 @@ pub enum Arrival {
         to: SocketAddrV4,
     },
     Bytes(#[serde(with = "in_one_piece")] Vec<u8>),
+    /// The send buffer has become full, or has room again.
+    Backlog {
+        is_full: bool,
+    },
     /// The other end sends no more.
     End,
     /// The connection is gone in both directions.

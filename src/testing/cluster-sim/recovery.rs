@@ -12,12 +12,13 @@ const WRITES_WITHIN: Duration = Duration::from_secs(10);
 const WRITES_BESIDE_FAULT_WITHIN: Duration = Duration::from_secs(20);
 const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
 /// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
-const EXPECTED: [&str; 5] = [
+const EXPECTED: [&str; 6] = [
     "voters_even",
     "committee_small",
     "level_kept_back",
     "backup_old",
     "disk_slow",
+    "link_full",
 ];
 
 /// The liar runs honest code again, but maybe from an older copy of its folder.

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use crate::cluster::{Cluster, PATIENCE};
 use crate::invariants::Invariant;
+use crate::protocol::Disk;
 use crate::world::ProcessId;
 
 enum Stage {
@@ -44,8 +45,10 @@ impl Replacement {
         let (old, new) = (self.old, self.new);
         self.stage = match &self.stage {
             Stage::NotBegun => {
-                if cluster.world.random.chance(500) {
-                    cluster.kill(old);
+                match cluster.world.random.below(3) {
+                    0 => cluster.kill(old),
+                    1 => cluster.set_disk(old, Disk::Failing),
+                    _ => {}
                 }
                 Stage::Idle
             }

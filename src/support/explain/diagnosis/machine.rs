@@ -17,6 +17,8 @@ const MEMORY_MIN: f64 = 128.0 * MIB;
 const OPEN_FILES_MIN: f64 = 8_192.0;
 /// Synced writes should not regularly take longer than this many seconds.
 const SYNC_S: f64 = 0.1;
+/// The default timeouts allow syncs of this many seconds.
+const DEFAULT_TIMEOUTS_SYNC_S: f64 = 1.0;
 pub(super) const MORE_SPACE: &str = "enlarge the disk, or remove other files from it";
 
 pub(super) fn findings(node: &NodeReading, now: Timestamp) -> Vec<Finding> {
@@ -101,10 +103,18 @@ fn filling(node: &NodeReading, now: Timestamp) -> Option<Finding> {
 fn slow_syncs(node: &NodeReading) -> Option<Finding> {
     let sync_s = *node.metrics.get(metrics::RECENT_SYNC)?;
     (sync_s > SYNC_S).then(|| {
+        let mut remedy = "use a faster disk, or one that other programs do not use".to_owned();
+        if sync_s > DEFAULT_TIMEOUTS_SYNC_S {
+            let advised_ms = 1e3 * (8.0 * sync_s).ceil().min(60.0);
+            remedy += &format!(
+                "; until then, all nodes need at least {advised_ms:.0} for `raft.replication_timeout_ms`, \
+                 `raft.submit_deadline_ms` and `raft.read_deadline_ms`"
+            );
+        }
         Finding::new(
             "disk_slow",
             format!("its synced writes take up to {:.0} ms", sync_s * 1e3),
-            "use a faster disk, or one that other programs do not use",
+remedy,
         )
     })
 }

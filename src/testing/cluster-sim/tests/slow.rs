@@ -3,18 +3,24 @@
 use std::time::Duration;
 
 use aegis_simulation::cluster::{Cluster, Slowness, proposal};
+use aegis_simulation::protocol::Disk;
 use aegis_simulation::world::link::SlowLink;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::support::{begun, minutes, seconds};
 
 const LARGE_BYTES: usize = 60_000;
 
+fn large_proposal(cluster: &mut Cluster) -> Value {
+    let mut document = proposal("Large", 86_400);
+    let noise = (0..LARGE_BYTES / 16).map(|_| format!("{:016x}", cluster.world.random.next()));
+    document["content"] = json!({"noise": String::from_iter(noise)});
+    document
+}
+
 fn submit_large(cluster: &mut Cluster, node: u64, count: usize) {
     for _ in 0..count {
-        let mut document = proposal("Large", 86_400);
-        let noise = (0..LARGE_BYTES / 16).map(|_| format!("{:016x}", cluster.world.random.next()));
-        document["content"] = json!({"noise": String::from_iter(noise)});
+        let document = large_proposal(cluster);
         cluster.post(node, "/proposals", &document).is(201);
     }
 }
@@ -115,37 +121,96 @@ fn a_node_that_catches_up_gets_each_byte_about_once() {
     }
 }
 
-#[test]
-fn the_doctors_remedy_works_for_longer_round_trips() {
-    let cluster = &mut begun(Cluster::of(3));
-    let link = SlowLink {
-        round_trip: Duration::from_millis(600),
-        ..SlowLink::default()
-    };
-    for node in cluster.ids() {
-        cluster.world.network.set_link(node, link);
-    }
-    cluster.run_for(seconds(40));
-    let finding = cluster.finding("election_timeout_short").to_string();
-    let words = Vec::from_iter(finding.split(' '));
-    for advice in words
-        .windows(3)
-        .filter(|it| it[0].starts_with("`raft.") && it[1] == "to")
-    {
-        cluster.set(advice[0].trim_matches('`'), advice[2]);
+/// Gives the settings that a remedy names the value that it names, and restarts all nodes.
+fn follow_remedy(cluster: &mut Cluster, code: &str) {
+    let finding = cluster.finding(code);
+    let remedy = finding["remedy"].as_str().unwrap();
+    let value: u64 = remedy
+        .split(' ')
+        .find_map(|it| it.parse().ok())
+        .expect(remedy);
+    for key in remedy.split('`').filter(|it| it.starts_with("raft.")) {
+        cluster.set(key, value);
     }
     for node in cluster.ids() {
         cluster.kill(node);
+        cluster.start(node);
     }
-    cluster.start_all();
+    cluster.run_for(minutes(2));
+    await_readiness(cluster);
+}
+
+fn linked_by(link: SlowLink) -> Cluster {
+    let mut cluster = begun(Cluster::of(3));
+    for node in cluster.ids() {
+        cluster.world.network.set_link(node, link);
+    }
+    cluster
+}
+
+#[test]
+fn the_doctors_remedy_works_for_longer_round_trips() {
+    let cluster = &mut linked_by(SlowLink {
+        round_trip: Duration::from_millis(800),
+        ..SlowLink::default()
+    });
+    cluster.run_for(seconds(40));
+    follow_remedy(cluster, "election_timeout_short");
     for node in cluster.ids() {
         cluster.decide(node, "Roof");
     }
-    cluster.run_for(seconds(20));
-    assert!(
-        !cluster
-            .doctor()
-            .to_string()
-            .contains("election_timeout_short")
-    );
+    assert_eq!(cluster.doctor()["findings"], json!([]));
+}
+
+#[test]
+fn the_doctors_remedy_works_for_narrower_links() {
+    let cluster = &mut linked_by(SlowLink {
+        bits_per_s: Some(500_000),
+        ..SlowLink::default()
+    });
+    let burst = |cluster: &mut Cluster| {
+        let leader = cluster.leader();
+        let sent = [(); 5].map(|()| {
+            let document = large_proposal(cluster);
+            cluster.send(leader, "/proposals", None, &document)
+        });
+        sent.map(|it| cluster.answer(it).unwrap().status)
+    };
+    assert_ne!(burst(cluster), [201; 5]);
+    follow_remedy(cluster, "link_full");
+    assert_eq!(burst(cluster), [201; 5]);
+}
+
+#[test]
+fn the_doctors_remedy_works_for_slower_disks() {
+    let cluster = &mut begun(Cluster::of(3));
+    for node in cluster.ids() {
+        cluster.set_disk(node, Disk::Throttled(Duration::from_millis(2_500)));
+    }
+    for _ in 0..30 {
+        cluster.try_post(1, "/proposals", None, &proposal("Slow", 86_400));
+    }
+    follow_remedy(cluster, "disk_slow");
+    for node in cluster.ids() {
+        cluster.decide(node, "Roof");
+    }
+}
+
+#[test]
+fn a_leader_with_slow_syncs_stays_while_it_cleans_its_files() {
+    let cluster = &mut begun(Cluster::of(3));
+    let erased = cluster.decide(1, "Roof");
+    cluster.cli_ok(&format!("act erase-proposal {erased}"));
+    cluster.slow_down(Slowness::Disks);
+    cluster.fill(1, 10);
+    let before = term(cluster, 1);
+    cluster.skip(minutes(8 * 24 * 60));
+    let cleaned = cluster.within(minutes(10), |cluster| {
+        cluster.try_post(1, "/proposals", None, &proposal("During", 86_400));
+        cluster
+            .has_logged(1, "erased texts were removed")
+            .then_some(())
+    });
+    assert!(cleaned.is_some());
+    assert_eq!(term(cluster, 1), before);
 }

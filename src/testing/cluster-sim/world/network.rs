@@ -20,6 +20,8 @@ pub const PEER_PORT: u16 = 8004;
 const HANDSHAKE_TURNS: u32 = 2;
 /// A link with a bandwidth delivers its bytes in pieces of this size.
 const SEGMENT_BYTES: usize = 8 << 10;
+/// A node cannot write to another one while this many of its bytes have not arrived.
+const SEND_BUFFER_BYTES: usize = 64 << 10;
 const DELAY_MIN: Duration = Duration::from_micros(50);
 const USUAL_DELAY_MAX: Duration = Duration::from_millis(1);
 
@@ -62,6 +64,7 @@ struct End {
     incoming: VecDeque<(Duration, Arrival)>,
     /// The number of turns in which this end has written.
     turns: u32,
+    is_full: bool,
     has_sent_all: bool,
     has_received_all: bool,
 }
@@ -182,6 +185,7 @@ impl Network {
                 socket: Socket::Unreached,
                 incoming: VecDeque::new(),
                 turns: 0,
+                is_full: false,
                 has_sent_all: false,
                 has_received_all: false,
             };
@@ -291,6 +295,25 @@ impl Network {
             let at = sent.max(received) + up.round_trip.max(down.round_trip) / 2;
             self.transmit(from ^ 1, Arrival::Bytes(segment.to_vec()), at);
         }
+        self.report_backlog(from);
+    }
+
+    fn report_backlog(&mut self, sender: EndId) {
+        let sizes = self.ends[&(sender ^ 1)]
+            .incoming
+            .iter()
+            .map(|(_, segment)| match segment {
+                Arrival::Bytes(bytes) => bytes.len(),
+                _ => 0,
+            });
+        let is_full = sizes.sum::<usize>() >= SEND_BUFFER_BYTES;
+        let end = self.end(sender);
+        if mem::replace(&mut end.is_full, is_full) != is_full
+            && let Socket::Open(process) = end.socket
+        {
+            self.delivered
+                .push((process, sender, Arrival::Backlog { is_full }));
+        }
     }
 
     fn transmit(&mut self, to: EndId, segment: Arrival, now: Duration) {
@@ -342,6 +365,8 @@ impl Network {
         }
         if end.has_received_all && self.ends[&(id ^ 1)].has_received_all {
             self.break_connection(id);
+        } else if self.ends[&(id ^ 1)].is_full {
+            self.report_backlog(id ^ 1);
         }
     }
 }

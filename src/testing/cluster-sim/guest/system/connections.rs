@@ -21,6 +21,7 @@ pub(super) struct Stream {
     pub(super) unread: Vec<u8>,
     pub(super) has_received_all: bool,
     pub(super) can_send: bool,
+    pub(super) is_full: bool,
     /// `None` until it is accepted.
     socket: Option<RawFd>,
 }
@@ -68,6 +69,7 @@ impl Connections {
             unread: Vec::new(),
             has_received_all: false,
             can_send: true,
+            is_full: false,
             socket: None,
         };
         self.streams.insert(end, stream);
@@ -94,6 +96,7 @@ impl Connections {
                 events().raise(*socket, EPOLLIN);
             }
             Arrival::Bytes(bytes) => self.change(end, |it| it.unread.extend_from_slice(&bytes)),
+            Arrival::Backlog { is_full } => self.change(end, |it| it.is_full = is_full),
             Arrival::End => self.change(end, |it| it.has_received_all = true),
             Arrival::Break => {
                 self.change(end, |it| (it.has_received_all, it.can_send) = (true, false));

@@ -128,6 +128,9 @@ fn transmit(stream: &Stream, bytes: Vec<u8>) -> ssize_t {
     if !stream.can_send {
         return fail(libc::EPIPE);
     }
+    if stream.is_full {
+        return fail(libc::EAGAIN);
+    }
     let count = bytes.len();
     driver::send(&Call::Send(stream.end, bytes));
     count.cast_signed()
