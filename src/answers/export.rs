@@ -24,6 +24,9 @@ pub const PROPOSALS: &str = "proposals";
 pub const RECORD: &str = "proposal.json";
 pub const DOCUMENT: &str = "document.json";
 pub const VOTES: &str = "votes.jsonl";
+pub const ELECTORS: &str = "electors.jsonl";
+pub const EVIDENCE: &str = "evidence.jsonl";
+pub const RESULTS: &str = "results.json";
 /// The ends of the names of a closing's proofs.
 pub const BUNDLE: &str = ".bundle.json";
 pub const CERTIFICATE: &str = ".certificate.json";

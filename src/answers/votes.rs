@@ -14,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 
 use crate::batch::ItemRefused;
+use crate::bundle::BundleKey;
 use crate::path::ApiPath;
 use crate::proposals::Proposal;
 use crate::values::{Decimal, Extensible, Text, Time};
@@ -180,6 +181,12 @@ pub struct VoteEntry {
     pub index: u64,
     /// The voter's signed statement: a compact JWS of type `aegis-vote+jws`.
     pub signature: String,
+    /// The key that has signed the ballot. Absent unless it was requested with `keys`, and while the ballot is hidden.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key: Option<Box<BundleKey>>,
+    /// The reason with its salt, whose digest is `justification_sha256`. Absent without `key`, and if the reason has no salt.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub salted_justification: Option<String>,
 }
 
 /// A body's own decision, as its ballot reports it. Only the body's bundle proves it.
@@ -269,6 +276,8 @@ impl VoteEntry {
             timestamp: Time(record.time),
             index: record.index.0,
             signature: record.jws,
+            key: None,
+            salted_justification: None,
         }
     }
 }

@@ -633,7 +633,10 @@ pub(super) fn author(
 }
 
 /// The voter of a stored ballot, and the key that signed it.
-fn signer(archive: &dyn Archive, jws: &str) -> Result<(AgentId, BundleKey), ArchiveError> {
+pub(super) fn signer(
+    archive: &dyn Archive,
+    jws: &str,
+) -> Result<(AgentId, BundleKey), ArchiveError> {
     let ballot = CheckedBallot::parse(jws).map_err(|refusal| ArchiveError {
         reason: format!("a stored ballot cannot be read: {refusal}"),
     })?;

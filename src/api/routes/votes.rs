@@ -14,6 +14,7 @@ use aegis_ledger::{
 };
 use http::StatusCode;
 
+use super::bundle::signer;
 use super::deleted::{LeftOut, require_ballots};
 use super::proposals::proposal_of;
 use crate::problem::Problem;
@@ -211,13 +212,19 @@ pub(crate) async fn prove(call: &Call) -> HandlerResult {
     path = aegis_answers::votes::OF_PROPOSAL.template(),
     operation_id = "list_votes",
     tag = "votes",
-    params(("id" = String, Path, description = "The proposal's id"), super::parameters::Paged, super::parameters::ConsistencyParameter),
+    params(
+        ("id" = String, Path, description = "The proposal's id"),
+        super::parameters::Paged,
+        super::parameters::ConsistencyParameter,
+        ("keys" = Option<bool>, Query, description = "Whether to include the key that has signed each ballot, and the salt of its reason"),
+    ),
     responses((status = 200, description = "A page of the list", body = VoteList)),
 )]
 pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let mut parameters = call.query()?;
     let page = parameters.page::<BallotNo>()?;
+    let has_keys = parameters.flag("keys")?;
     let read = move |archive: &dyn Archive| {
         if query::proposal(archive, no)?.is_none() {
             return Err(Refusal::unknown_proposal(no).into());
@@ -226,7 +233,14 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
         let after = page.after.map(|BallotNo(number)| number);
         let found = query::ballots(archive, no, after, page.limit)?;
         let cursor_of = |vote: VoteId| BallotNo(vote.number);
-        entries(archive, found.items, found.next.map(BallotNo), cursor_of)
+        let to_entry = if has_keys { verifiable_entry } else { entry };
+        page_of(
+            archive,
+            found.items,
+            found.next.map(BallotNo),
+            cursor_of,
+            to_entry,
+        )
     };
     call.answer(parameters.finish()?, read).await
 }
@@ -317,13 +331,36 @@ pub(super) fn entries<C: Cursor>(
     next: Option<C>,
     cursor_of: impl Fn(VoteId) -> C,
 ) -> Result<VoteList, Problem> {
+    page_of(archive, records, next, cursor_of, entry)
+}
+
+fn page_of<C: Cursor>(
+    archive: &dyn Archive,
+    records: Vec<(VoteId, BallotRecord)>,
+    next: Option<C>,
+    cursor_of: impl Fn(VoteId) -> C,
+    to_entry: impl Fn(&dyn Archive, (VoteId, BallotRecord)) -> Result<VoteEntry, ArchiveError>,
+) -> Result<VoteList, Problem> {
     let list_page = ListPage::fill(records, next, |(vote, record)| {
-        Ok((cursor_of(vote), entry(archive, (vote, record))?))
+        Ok((cursor_of(vote), to_entry(archive, (vote, record))?))
     })?;
     Ok(VoteList {
         votes: list_page.items,
         next_cursor: list_page.next_cursor,
     })
+}
+
+fn verifiable_entry(
+    archive: &dyn Archive,
+    (vote, record): (VoteId, BallotRecord),
+) -> Result<VoteEntry, ArchiveError> {
+    let reason = query::signed_reason(archive, vote, &record)?;
+    let mut entry = entry(archive, (vote, record))?;
+    if !entry.hidden {
+        entry.key = Some(Box::new(signer(archive, &entry.signature)?.1));
+        entry.salted_justification = reason.filter(|it| Some(it) != entry.justification.as_ref());
+    }
+    Ok(entry)
 }
 
 fn entry(

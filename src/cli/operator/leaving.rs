@@ -3,7 +3,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_answers::erasures::BallotRetention;
-use aegis_answers::export::{CERTIFICATE, DECISIONS, VOTES, of_closing, of_proposal, proof_name};
+use aegis_answers::export::{
+    CERTIFICATE, DECISIONS, ELECTORS, VOTES, of_closing, of_proposal, proof_name,
+};
+use aegis_answers::proposals::ProposalQuery;
 use aegis_answers::results::{self, Decision};
 use aegis_answers::votes::VoteEntry;
 use aegis_client::{ActReceipt, Client};
@@ -71,7 +74,10 @@ pub(super) async fn record_export(
         .filter(|it| covered == 0 || it.ordinal <= after);
     if listed.is_empty() || lacking.is_some() {
         let what = match lacking {
-            Some(lacking) => format!("the export lacks the ballots of {}", lacking.proposal_id),
+            Some(lacking) => format!(
+                "the export lacks the ballots or electors of {}",
+                lacking.proposal_id
+            ),
             None => "the space has no decision yet".to_owned(),
         };
         return Err(Failure::say(Exit::Failed, what)
@@ -163,7 +169,7 @@ impl<'f> Coverage<'f> {
         verified: &VerifiedExport,
         certified_from: u64,
     ) -> Result<Self, Failure> {
-        let exported = folder.lines::<Decision>(DECISIONS)?;
+        let exported = folder.listed::<Decision>(DECISIONS)?;
         let bundled = exported.iter().filter_map(|it| {
             let root =
                 verified
@@ -191,7 +197,10 @@ impl<'f> Coverage<'f> {
             true => is_bundled || self.certified.contains(&round_of(decision)),
             false => decision.ordinal < self.certified_from,
         };
-        let has_ballots = is_bundled || self.folder.has(&of_proposal(*decision.proposal_id, VOTES));
+        let has = |name| self.folder.has(&of_proposal(*decision.proposal_id, name));
+        // A proposal without ballots may never have had electors.
+        let has_ballots =
+            is_bundled || (has(VOTES) && (has(ELECTORS) || decision.votes.total == 0));
         is_final
             && self.closings.contains(&(decision.ordinal, decision.index))
             && (has_ballots || decision.ordinal <= recorded)
@@ -207,7 +216,7 @@ impl<'f> Coverage<'f> {
         }
         let votes = self
             .folder
-            .lines::<VoteEntry>(&of_proposal(*decision.proposal_id, VOTES))?;
+            .listed::<VoteEntry>(&of_proposal(*decision.proposal_id, VOTES))?;
         let of_round = votes.iter().filter(|vote| vote.round == decision.round);
         Ok(Some(merkle::root(of_round.map(|vote| &vote.signature))))
     }
@@ -217,6 +226,38 @@ fn round_of(decision: &Decision) -> (ProposalNo, u32) {
     (*decision.proposal_id, decision.round)
 }
 
+/// Says how far the recorded export reaches, and which votes can still add to the space.
+async fn missing_copies(space: &Client, id: &SpaceId) -> Result<Vec<String>, Failure> {
+    let decisions = space
+        .read_all(&results::DECISIONS.target().largest_pages())
+        .await?;
+    let recorded = ballot_retention(space, Some(id))
+        .await?
+        .and_then(|rule| rule.export);
+    let total = decisions.len();
+    let reach = match recorded {
+        None => format!(
+            "no export of the space is recorded, so its decisions ({total}) may have no copy"
+        ),
+        Some(export) => format!(
+            "the export that was recorded on {} has the first {} of {total} decisions",
+            local(export.recorded_at.timestamp()),
+            decisions
+                .iter()
+                .filter(|it| it.ordinal <= export.last_closing)
+                .count()
+        ),
+    };
+    let voting = ProposalQuery {
+        status: Some("voting"),
+        ..ProposalQuery::default()
+    };
+    let open = space.all_proposals(&voting).await?;
+    let open = shown(open.iter().map(|it| it.proposal_id.to_string()));
+    let open = open.map(|open| format!("members can still vote on {open}; export again after the end of voting, and before the deletion"));
+    Ok([reach].into_iter().chain(open).collect())
+}
+
 pub(super) async fn delete(
     context: &mut Context<'_>,
     client: &Client,
@@ -224,7 +265,11 @@ pub(super) async fn delete(
     by: &OrderSigner,
 ) -> Result<(), Failure> {
     if name.as_str() != DEFAULT_SPACE {
-        let members = client.space_named(name).await?.members;
+        let space = client.space_named(name).await?.value;
+        for gap in missing_copies(&client.in_space(name), &space.id).await? {
+            context.console.warn(gap);
+        }
+        let members = space.members;
         let doubt = format!(
             "this closes the space {name} now, and in seven days deletes its proposals, its ballots and its members ({members}); \
              `aegis space export` saves them"

@@ -438,7 +438,15 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
     let mut table = TextTable::new(&["SPACE", ">MEMBERS", "READ BY", "ID"]);
     for space in client.spaces().await? {
         let readers = if space.public { "all" } else { "members" };
-        table.row(&[&space.space, &space.members, &readers, &space.id]);
+        let deletion = space.deletion.as_ref().map(|order| {
+            format!(
+                "  to be deleted by {}: {}",
+                order.erasure_id,
+                erasures::state(order)
+            )
+        });
+        let id = format!("{}{}", space.id, deletion.unwrap_or_default());
+        table.row(&[&space.space, &space.members, &readers, &id]);
     }
     context.console.line(table);
     Ok(())

@@ -208,7 +208,12 @@ impl Run {
     }
 
     fn inspect_disks(&mut self) {
-        if let Some(node) = self.calm_node()
+        // The folder of a node whose sync has failed does not open.
+        let is_replacing = self
+            .replacement
+            .as_ref()
+            .is_some_and(|it| it.has_begun() && !it.is_done());
+        if let Some(node) = self.calm_node().filter(|_| !is_replacing)
             && self.cluster.invariants.liars().is_empty()
         {
             durability::check_election(&mut self.cluster, node, self.plan.voters);

@@ -78,6 +78,14 @@ fn a_node_cannot_change_a_listed_outcome(four: &Four) {
     assert_fails(&output, 5, "differs from the certificate of prop_1");
     let unfinished = aegis(four, "verify --export lied --genesis c/genesis.json");
     assert_fails(&unfinished, 1, "no finished export");
+    let path = "/api/v1/consensus/proposals?limit=100&space=default";
+    let mut lie: Value = fetch(&four.endpoints()[0], path).parse().unwrap();
+    lie["proposals"] = json!([]);
+    let output = node.run_with_lie(
+        "space export default --dir lied",
+        Some((path.to_owned(), lie.to_string())),
+    );
+    assert_fails(&output, 1, "has not sent the proposal prop_1");
 }
 
 /// Saves the export from the pages, and returns the names of its files.

@@ -4,12 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::io::{BufWriter, Write as _};
 
 use aegis_answers::export::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, GENESIS,
-    MEMBERS, Manifest, PROPOSALS, RECORD, VOTES, follow_ups, of_proposal, proof_name,
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS,
+    EVIDENCE, GENESIS, MEMBERS, Manifest, PROPOSALS, RECORD, RESULTS, VOTES, follow_ups,
+    of_proposal, proof_name,
 };
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
-use aegis_answers::{Page, Target, agents, governance, votes};
+use aegis_answers::votes::{self, VoteEntry};
+use aegis_answers::{Page, Target, agents, governance};
 use aegis_client::committee_keys::committee_changes;
 use aegis_client::download::Download;
 use aegis_client::{Client, ClientError};
@@ -21,7 +23,9 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::value::RawValue;
 
+use super::ballots::check_ballot;
 use super::folder::ExportFolder;
+use super::lines::{EarlierLines, LineCounts, RecordKind};
 use super::proofs::{ExportTrust, certified, check_listed, invalid};
 use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
@@ -44,6 +48,12 @@ pub(super) struct ExportCounts {
     pub(super) without_ballots: u64,
     /// The files that the node does not give to this caller.
     pub(super) forbidden: u64,
+    /// The decisions that only the folder has, as after a restore.
+    pub(super) lost_decisions: u64,
+    /// The ballots that only the folder has, of proposals that the node still lists.
+    pub(super) lost_ballots: u64,
+    /// The proposals for whose ballots the node gives no keys.
+    pub(super) without_keys: u64,
 }
 
 pub(super) struct Exporter<'e> {
@@ -58,6 +68,8 @@ pub(super) struct Exporter<'e> {
     bundled: BTreeSet<(ProposalNo, u32)>,
     /// The digests of the documents whose proofs this run has verified.
     certified: BTreeMap<ProposalNo, Digest>,
+    /// The proposals whose ballots the cluster has deleted.
+    deleted: BTreeSet<ProposalNo>,
     counts: ExportCounts,
 }
 
@@ -78,19 +90,23 @@ impl<'e> Exporter<'e> {
             epochs: None,
             bundled: BTreeSet::new(),
             certified: BTreeMap::new(),
+            deleted: BTreeSet::new(),
             counts: ExportCounts::default(),
         })
     }
 
     pub(super) async fn run(mut self, console: &mut Console) -> Result<ExportCounts, Failure> {
         // The decisions come first, so that the later lists have their proposals and voters.
-        self.counts.decisions = self
-            .save_list(results::DECISIONS.target().largest_pages(), DECISIONS)
+        let list = results::DECISIONS.target().largest_pages();
+        let saved = self
+            .merge_list(list, DECISIONS, RecordKind::DECISION, |_| Ok(()))
             .await?;
+        (self.counts.decisions, self.counts.lost_decisions) = (saved.listed, saved.lost);
+        let decisions = self.folder.listed::<Decision>(DECISIONS)?;
         self.save_committees().await?;
         self.folder.create(PROPOSALS)?;
         let mut progress = console.progress("decisions", self.counts.decisions);
-        for (listed, done) in self.folder.lines::<Decision>(DECISIONS)?.iter().zip(1..) {
+        for (listed, done) in decisions.iter().zip(1..) {
             self.folder.create(&of_proposal(*listed.proposal_id, ""))?;
             let is_proven = listed.certified && self.save_proof(listed).await?;
             self.counts.unproven += u64::from(!is_proven);
@@ -113,16 +129,57 @@ impl<'e> Exporter<'e> {
             }
             next = cursor.map(Some);
         }
+        let list = agents::LIST.target().largest_pages();
         self.counts.members = self
-            .save_list(agents::LIST.target().largest_pages(), MEMBERS)
-            .await?;
+            .merge_list(list, MEMBERS, RecordKind::AGENT, |_| Ok(()))
+            .await?
+            .listed;
         self.save_list(
             governance::DELEGATIONS.target().largest_pages(),
             DELEGATIONS,
         )
         .await?;
         self.save_checkpoint().await?;
+        self.check_complete(&decisions)?;
         Ok(self.counts)
+    }
+
+    /// Fails if the node has left out a file that its list of decisions, newest first, calls for.
+    fn check_complete(&self, decisions: &[Decision]) -> Result<(), Failure> {
+        let mut seen = BTreeSet::new();
+        for listed in decisions {
+            let (no, round) = (*listed.proposal_id, listed.round);
+            let has_proof = [BUNDLE, CERTIFICATE]
+                .iter()
+                .any(|end| self.folder.has(&proof_name(listed, end)));
+            let lacking = if !self.folder.has(&of_proposal(no, RECORD)) {
+                "the proposal"
+            } else if seen.insert(no) && listed.certified && !has_proof {
+                "the certificate of"
+            } else if listed.votes.total > 0
+                && !self.bundled.contains(&(no, round))
+                && !self.deleted.contains(&no)
+                && self.saved_votes(no)?.iter().all(|vote| vote.round != round)
+            {
+                "the ballots of"
+            } else {
+                continue;
+            };
+            let what = format_args!(
+                "the export is incomplete, since the node has not sent {lacking} {no}"
+            );
+            return Err(Failure::say(Exit::Failed, what)
+                .advise("run the command again with another node in --endpoint"));
+        }
+        Ok(())
+    }
+
+    fn saved_votes(&self, no: ProposalNo) -> Result<Vec<VoteEntry>, Failure> {
+        let name = of_proposal(no, VOTES);
+        match self.folder.has(&name) {
+            true => self.folder.listed(&name),
+            false => Ok(Vec::new()),
+        }
     }
 
     /// Returns false if the node has no proof of a closing, because a later one has replaced it.
@@ -209,21 +266,8 @@ impl<'e> Exporter<'e> {
         let (record, text) = (file(RECORD), format!("{text}\n"));
         self.folder.create(&file(""))?;
         self.counts.proposals += 1;
-        // A bundle has the ballots. Until each round has one, they are saved as the node lists them.
-        let (listed_votes, is_open) = (file(VOTES), proposal.status == Status::Voting);
-        let is_bundled = |round| self.bundled.contains(&(no, round));
-        let last_round = proposal.state.round;
-        if is_bundled(last_round) && (1..last_round).all(is_bundled) {
-            self.folder.remove(&listed_votes)?;
-        } else if proposal.state.ballots_deleted.is_some() {
-            self.counts.without_ballots += u64::from(!self.folder.has(&listed_votes));
-        } else if is_open
-            || !self.folder.contains(&record, &text)
-            || !self.folder.has(&listed_votes)
-        {
-            self.save_list(votes::OF_PROPOSAL.of(no).with("limit", PAGE), &listed_votes)
-                .await?;
-        }
+        let is_changed = proposal.status == Status::Voting || !self.folder.contains(&record, &text);
+        self.save_count(proposal, is_changed).await?;
         let document = file(DOCUMENT);
         if !self.save_document(proposal, &document).await? && self.folder.has(&document) {
             self.counts.erased_since += 1;
@@ -241,6 +285,78 @@ impl<'e> Exporter<'e> {
             }
         }
         self.folder.write(&record, &text)
+    }
+
+    /// A bundle has the ballots, the electors and the count. Until each round has one, they are saved as the node lists them.
+    async fn save_count(&mut self, proposal: &Proposal, is_changed: bool) -> Result<(), Failure> {
+        let no: ProposalNo = *proposal.proposal_id;
+        let file = |name: &str| of_proposal(no, name);
+        let has_bundle = |round| self.bundled.contains(&(no, round));
+        let is_bundled =
+            has_bundle(proposal.state.round) && (1..proposal.state.round).all(has_bundle);
+        let has_votes = self.folder.has(&file(VOTES));
+        if proposal.state.ballots_deleted.is_some() {
+            self.deleted.insert(no);
+            self.counts.without_ballots += u64::from(!is_bundled && !has_votes);
+        } else if is_bundled && has_votes {
+            let saved = self.save_votes(no).await?;
+            self.folder.remove(&file(RESULTS))?;
+            if saved.lost + saved.completed == 0 {
+                [ELECTORS, EVIDENCE, VOTES]
+                    .iter()
+                    .try_for_each(|name| self.folder.remove(&file(name)))?;
+            }
+        } else if !is_bundled && (is_changed || !self.has_count(no)?) {
+            self.save_votes(no).await?;
+            if proposal.state.electorate_size.is_some() {
+                let electors = governance::ELECTORATE.of(no).largest_pages();
+                self.merge_list(electors, &file(ELECTORS), RecordKind::AGENT, |_| Ok(()))
+                    .await?;
+                self.save_list(governance::EVIDENCE.of(no).largest_pages(), &file(EVIDENCE))
+                    .await?;
+                let results = self.client.fetch(&results::OF_PROPOSAL.of(no)).await?;
+                self.folder
+                    .write(&file(RESULTS), &String::from_utf8_lossy(&results.body))?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Returns true if a finished export has saved all files of a count. Older versions saved fewer.
+    fn has_count(&self, no: ProposalNo) -> Result<bool, Failure> {
+        Ok(self.earlier.0.contains_key(&of_proposal(no, RESULTS))
+            && self.saved_votes(no)?.iter().all(|vote| vote.key.is_some()))
+    }
+
+    async fn save_votes(&mut self, no: ProposalNo) -> Result<LineCounts, Failure> {
+        let (name, list) = (
+            of_proposal(no, VOTES),
+            votes::OF_PROPOSAL.of(no).with("limit", PAGE),
+        );
+        let mut lacks_keys = false;
+        let mut check = |vote: &VoteEntry| {
+            lacks_keys |= !check_ballot(vote, &self.trust.genesis)? && !vote.hidden;
+            Ok(())
+        };
+        let with_keys = list.clone().with("keys", true);
+        let saved = match self
+            .merge_list(with_keys, &name, RecordKind::VOTE, &mut check)
+            .await
+        {
+            // An older node has no such parameter.
+            Err(failure)
+                if failure
+                    .problem()
+                    .is_some_and(|it| it["code"] == "invalid_query") =>
+            {
+                self.merge_list(list, &name, RecordKind::VOTE, check)
+                    .await?
+            }
+            saved => saved?,
+        };
+        self.counts.without_keys += u64::from(lacks_keys);
+        self.counts.lost_ballots += saved.lost;
+        Ok(saved)
     }
 
     /// Returns false if the cluster has erased the document.
@@ -277,7 +393,13 @@ impl<'e> Exporter<'e> {
             let lines = changes
                 .into_iter()
                 .map(|it| format!("{}\n", serde_json::Value::from(it)));
-            self.folder.write(COMMITTEES, &lines.collect::<String>())?;
+            // A restored cluster may have lost a committee whose certificates the folder has.
+            let text = String::from_iter(lines);
+            if !self.folder.has(COMMITTEES)
+                || !self.folder.read(COMMITTEES)?.starts_with(text.as_bytes())
+            {
+                self.folder.write(COMMITTEES, &text)?;
+            }
         }
         Ok(self.epochs.as_ref())
     }
@@ -299,29 +421,47 @@ impl<'e> Exporter<'e> {
             .write(CHECKPOINT, &String::from_utf8_lossy(&note))
     }
 
-    /// Saves the items of a list as the node sends them, one on each line. Returns their number.
-    async fn save_list<P: Page + DeserializeOwned>(
+    /// Replaces a short list with the node's.
+    async fn save_list<P: Page>(&self, list: Target<P>, name: &str) -> Result<(), Failure> {
+        let items = self.client.fetch_all(&list).await?;
+        let lines = items.iter().map(|item| format!("{item}\n"));
+        self.folder.write(name, &String::from_iter(lines))
+    }
+
+    /// Saves the items of a list, one on each line, and keeps what only the folder has.
+    async fn merge_list<P: Page + DeserializeOwned>(
         &self,
         list: Target<P>,
         name: &str,
-    ) -> Result<u64, Failure> {
+        kind: RecordKind,
+        mut check: impl FnMut(&P::Item) -> Result<(), Failure>,
+    ) -> Result<LineCounts, Failure> {
         let path = self.folder.path(name);
         let unwritten = || Failure::context(format!("cannot write {}", path.display()));
+        let saved = self
+            .folder
+            .has(name)
+            .then(|| self.folder.lines(name))
+            .transpose()?;
+        let mut earlier = EarlierLines::new(kind, saved.unwrap_or_default())
+            .map_err(self.folder.invalid(name))?;
         let download = Download::begin_replacing(&path)?;
-        let (mut file, mut count, mut next) =
-            (BufWriter::new(download.file()?), 0, Some(list.clone()));
+        let (mut file, mut next) = (BufWriter::new(download.file()?), Some(list.clone()));
         while let Some(target) = next {
             let page = self.client.read(&target).await?;
             for item in page.raw_items()? {
-                writeln!(file, "{item}").map_err(unwritten())?;
-                count += 1;
+                let line = earlier.merge(&item).map_err(self.folder.invalid(name))?;
+                writeln!(file, "{line}").map_err(unwritten())?;
             }
-            let (_, cursor) = page.value.into_parts();
+            let (items, cursor) = page.value.into_parts();
+            items.iter().try_for_each(&mut check)?;
             next = cursor.map(|cursor| list.clone().with("cursor", cursor));
         }
-        file.flush().map_err(unwritten())?;
+        let (lost, counts) = earlier.finish().map_err(self.folder.invalid(name))?;
+        let written = lost.iter().try_for_each(|line| writeln!(file, "{line}"));
+        written.and_then(|()| file.flush()).map_err(unwritten())?;
         download.keep(FILE_MODE)?;
-        Ok(count)
+        Ok(counts)
     }
 }
 

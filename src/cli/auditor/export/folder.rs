@@ -8,7 +8,9 @@ use aegis_answers::export::{ExportHead, HEAD, MANIFEST, Manifest, VERSION};
 use aegis_client::trusted;
 use aegis_files::secret;
 use serde::de::DeserializeOwned;
+use serde_json::value::RawValue;
 
+use super::lines::is_lost;
 use crate::file_digest::sha256_of;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
@@ -48,6 +50,20 @@ impl ExportFolder<'_> {
         let file = BufReader::new(File::open(&path).map_err(unreadable(&path))?);
         let values = serde_json::Deserializer::from_reader(file).into_iter();
         values.collect::<Result<_, _>>().map_err(self.invalid(name))
+    }
+
+    /// Reads the lines of a list, without the records that the node has lost.
+    pub(crate) fn listed<T: DeserializeOwned>(self, name: &str) -> Result<Vec<T>, Failure> {
+        let read = |line: Box<RawValue>| {
+            (!is_lost(&line)?)
+                .then(|| serde_json::from_str(line.get()))
+                .transpose()
+        };
+        let records = self.lines(name)?.into_iter().map(read);
+        records
+            .filter_map(Result::transpose)
+            .collect::<Result<_, _>>()
+            .map_err(self.invalid(name))
     }
 
     /// Returns `None` if no export has finished in the folder.
@@ -124,7 +140,7 @@ impl ExportFolder<'_> {
         }
     }
 
-    fn invalid(self, name: &str) -> impl FnOnce(serde_json::Error) -> Failure {
+    pub(super) fn invalid(self, name: &str) -> impl FnOnce(serde_json::Error) -> Failure {
         let with_name = Failure::context(format!("{} is not valid", self.path(name).display()));
         |error| with_name(error).ending(Exit::Negative)
     }

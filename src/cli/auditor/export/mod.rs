@@ -1,7 +1,9 @@
 //! `aegis space export`: copies a space into a folder that can be verified offline.
 
+pub(crate) mod ballots;
 mod download;
 pub(crate) mod folder;
+mod lines;
 pub(crate) mod proofs;
 
 use std::path::PathBuf;
@@ -55,29 +57,48 @@ pub(crate) async fn run(
     folder.write(MANIFEST, &manifest)?;
 
     let digest = Digest::of(&manifest);
-    if counts.unproven > 0 {
-        let unproven = counts.unproven;
-        context.console.warn(format_args!(
-            "decisions without a certificate: {unproven}. For them, the export has only the node's word"
-        ));
-    }
-    if counts.forbidden > 0 {
-        let forbidden = counts.forbidden;
-        context.console.warn(format_args!(
-            "files that you may not read, such as comments: {forbidden}. With a member's token, the export has them too"
-        ));
-    }
-    if counts.without_ballots > 0 {
-        let count = counts.without_ballots;
-        context.console.warn(format_args!(
-            "decisions whose ballots the cluster has deleted: {count}. Only an earlier export has them, so keep that"
-        ));
-    }
-    if counts.erased_since > 0 {
-        let erased = counts.erased_since;
-        context.console.warn(format_args!(
-            "proposals that were erased after an earlier export: {erased}. The folder still has their texts; a new one would not"
-        ));
+    for (what, count, meaning) in [
+        (
+            "decisions without a certificate",
+            counts.unproven,
+            "For them, the export has only the node's word",
+        ),
+        (
+            "files that you may not read, such as comments",
+            counts.forbidden,
+            "With a member's token, the export has them too",
+        ),
+        (
+            "decisions whose ballots the cluster has deleted",
+            counts.without_ballots,
+            "Only an earlier export has them, so keep that",
+        ),
+        (
+            "proposals that were erased after an earlier export",
+            counts.erased_since,
+            "The folder still has their texts; a new one would not",
+        ),
+        (
+            "decisions that the node no longer has, as after a restore",
+            counts.lost_decisions,
+            "The folder keeps them, marked as lost",
+        ),
+        (
+            "ballots that the node no longer has, as after a restore",
+            counts.lost_ballots,
+            "The folder keeps them, marked as lost",
+        ),
+        (
+            "proposals whose ballots lack their keys",
+            counts.without_keys,
+            "Upgrade the nodes, and export again before ballots are deleted",
+        ),
+    ] {
+        if count > 0 {
+            context
+                .console
+                .warn(format_args!("{what}: {count}. {meaning}"));
+        }
     }
     let result = json!({"dir": args.dir.to_string_lossy(), "digest": digest, "counts": counts});
     context.console.show(

@@ -5,10 +5,11 @@ use std::fmt::Display;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::export::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DOCUMENT, MANIFEST, Manifest,
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DOCUMENT, MANIFEST, Manifest, VOTES,
     of_closing, of_proposal,
 };
 use aegis_answers::results::Decision;
+use aegis_answers::votes::VoteEntry;
 use aegis_client::trusted;
 use aegis_crypto::Digest;
 use aegis_ledger::{Genesis, Name, Statement};
@@ -17,6 +18,7 @@ use serde::Serialize;
 
 use super::check_checkpoint;
 use super::checks::PrintedChecks;
+use crate::auditor::export::ballots::check_ballot;
 use crate::auditor::export::folder::ExportFolder;
 use crate::auditor::export::proofs::{ExportTrust, certified, check_listed, invalid};
 use crate::terminal::console::Console;
@@ -107,8 +109,17 @@ fn check(
         format_args!("bundles: {recounted} give their certified results, and belong to the space"),
     );
 
-    let mut unproven = 0;
-    for listed in folder.lines::<Decision>(DECISIONS)? {
+    let (signed, unchecked) = check_ballots(folder, &manifest, &trust.genesis)?;
+    if signed > 0 {
+        holds(
+            printed,
+            format_args!("ballots outside of bundles: {signed} have valid signatures"),
+        );
+    }
+
+    let (decisions, mut unproven) = (folder.lines::<Decision>(DECISIONS)?, 0);
+    let lost = decisions.len() - folder.listed::<Decision>(DECISIONS)?.len();
+    for listed in decisions {
         match proven.remove(&of_closing(
             *listed.proposal_id,
             listed.ordinal,
@@ -140,8 +151,12 @@ fn check(
             "decisions without a certificate, which are the node's word",
         ),
         (
-            proven.len(),
-            "certified decisions that the node no longer lists, as after a restore",
+            lost + proven.len(),
+            "decisions that the node no longer lists, as after a restore",
+        ),
+        (
+            unchecked,
+            "ballots that are hidden or lack their key, whose signatures were not checked",
         ),
     ] {
         if count > 0 {
@@ -162,6 +177,30 @@ fn check(
         unproven,
         ballots_roots,
     })
+}
+
+/// Returns the numbers of listed ballots with and without a key.
+fn check_ballots(
+    folder: ExportFolder<'_>,
+    manifest: &Manifest,
+    genesis: &Genesis,
+) -> Result<(usize, usize), Failure> {
+    let (mut signed, mut unchecked) = (0, 0);
+    for name in manifest.0.keys().filter(|name| name.ends_with(VOTES)) {
+        for vote in folder.lines::<VoteEntry>(name)? {
+            if *name != of_proposal(*vote.proposal_id, VOTES) {
+                return Err(invalid(
+                    &folder.path(name),
+                    "has a ballot of another proposal",
+                ));
+            }
+            match check_ballot(&vote, genesis)? {
+                true => signed += 1,
+                false => unchecked += 1,
+            }
+        }
+    }
+    Ok((signed, unchecked))
 }
 
 fn check_manifest(folder: ExportFolder<'_>) -> Result<Manifest, Failure> {

@@ -3,6 +3,7 @@
 use aegis_answers::erasures::{
     self, Erasure, ErasureOrdered, ErasureReceipt, ErasureStatus, UndecidedProposal,
 };
+use aegis_answers::spaces::Space;
 use aegis_client::Client;
 use aegis_explain::time::local;
 use aegis_ledger::{DEFAULT_SPACE, ErasureNo, SpaceId, Status};
@@ -31,15 +32,20 @@ fn waits_for(proposal: &UndecidedProposal) -> String {
     }
 }
 
-fn subject(erasure: &Erasure) -> String {
+/// A deleted space has only its id.
+fn subject(erasure: &Erasure, spaces: &[Space]) -> String {
+    let named = |id: &SpaceId| match spaces.iter().find(|space| space.id == *id) {
+        Some(space) => format!("{} ({id})", space.space),
+        None => id.to_string(),
+    };
     if let Some(space) = &erasure.space_id {
-        return format!("the whole space {space}");
+        return format!("the whole space {}", named(space));
     }
     if let Some(ballots) = &erasure.ballots {
         let space = ballots
             .space
             .as_ref()
-            .map_or(DEFAULT_SPACE, SpaceId::as_str);
+            .map_or_else(|| DEFAULT_SPACE.to_owned(), named);
         let (first, last) = (ballots.first_closing, ballots.last_closing);
         return format!("the ballots of closings {first} to {last} in the space {space}");
     }
@@ -103,10 +109,11 @@ pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
         return show_list(context, client, &erasures::LIST.target().largest_pages()).await;
     }
     let mut table = TextTable::new(&["ID", "TEXTS OF", "STATE", "ERASED", "GROUND", "ORDERED BY"]);
+    let spaces = client.spaces().await?;
     for erasure in client.erasures(None).await? {
         table.row(&[
             &erasure.erasure_id,
-            &subject(&erasure),
+            &subject(&erasure, &spaces),
             &state(&erasure),
             &erasure.texts,
             &erasure.ground,
@@ -123,10 +130,13 @@ pub(super) async fn show(
     no: ErasureNo,
 ) -> Result<(), Failure> {
     let answer = client.erasure(no).await?;
-    context.console.show_answer(&answer.raw, describe(&answer))
+    let spaces = client.spaces().await?;
+    context
+        .console
+        .show_answer(&answer.raw, describe(&answer, &spaces))
 }
 
-fn describe(receipt: &ErasureReceipt) -> String {
+fn describe(receipt: &ErasureReceipt, spaces: &[Space]) -> String {
     let erasure = &receipt.erasure;
     let is_deletion = erasure.ballots.is_some() || erasure.space_id.is_some();
     let (does, items) = if is_deletion {
@@ -137,7 +147,7 @@ fn describe(receipt: &ErasureReceipt) -> String {
     let mut text = format!(
         "{}: {does} {}\nstate    {}\nerased   {} {items}\nordered  by {}, ground: {}",
         erasure.erasure_id,
-        subject(erasure),
+        subject(erasure, spaces),
         state(erasure),
         erasure.texts,
         erasure.ordered_by,
@@ -179,7 +189,7 @@ mod tests {
     #[test]
     fn a_receipt_names_the_nodes_whose_files_are_clean() {
         let answer = r#"{"erasure_id":"erasure_1","agent_id":"p-1","proposal_id":"prop_2","ground":"request","ordered_by":"p-1","ordered_at":"2027-01-31T10:00:00Z","due_at":"2027-02-07T10:00:00Z","suspended_until":null,"status":"done","ended_at":"2027-02-07T10:00:00Z","texts":3,"nodes":[{"node":1,"name":"node-1","clean_since":"2027-02-08T10:00:00Z"},{"node":2,"name":"node-2","clean_since":null}]}"#;
-        let text = describe(&serde_json::from_str(answer).unwrap());
+        let text = describe(&serde_json::from_str(answer).unwrap(), &[]);
         assert!(
             text.starts_with("erasure_1: texts of p-1 on prop_2\n"),
             "{text}"
@@ -194,7 +204,7 @@ mod tests {
     #[test]
     fn a_receipt_says_what_to_order_next() {
         let answer = r#"{"erasure_id":"erasure_1","agent_id":"dee","proposal_id":null,"ground":"request","ordered_by":"dee","ordered_at":"2027-01-31T10:00:00Z","due_at":"2027-02-07T10:00:00Z","suspended_until":null,"status":"done","ended_at":"2027-02-07T10:00:00Z","texts":3,"nodes":[],"kept_proposals":["prop_4"],"waits_for_signer":"prod","keeps_overrides":true,"truncated":true}"#;
-        let text = describe(&serde_json::from_str(answer).unwrap());
+        let text = describe(&serde_json::from_str(answer).unwrap(), &[]);
         for next in [
             "aegis act erase-proposal prop_4",
             "aegis signer end prod",

@@ -5,9 +5,9 @@ use std::io::{Cursor, Write as _};
 use std::sync::LazyLock;
 
 use aegis_answers::export::{
-    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ExportHead,
-    GENESIS, HEAD, MANIFEST, MEMBERS, Manifest, RECORD, VERSION, VOTES, follow_ups, of_proposal,
-    proof_name,
+    BUNDLE, CERTIFICATE, CHECKPOINT, COMMITTEES, DECISIONS, DELEGATIONS, DOCUMENT, ELECTORS,
+    EVIDENCE, ExportHead, GENESIS, HEAD, MANIFEST, MEMBERS, Manifest, RECORD, RESULTS, VERSION,
+    VOTES, follow_ups, of_proposal, proof_name,
 };
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::{self, Decision};
@@ -221,8 +221,25 @@ impl ZippedExport<'_> {
         }
         let has_bundles = (1..=proposal.state.round).all(|round| bundled.contains(&(no, round)));
         if !has_bundles && proposal.state.ballots_deleted.is_none() {
-            self.add_list(&of_proposal(no, VOTES), votes::OF_PROPOSAL.of(no))
-                .await?;
+            let (name, list) = (of_proposal(no, VOTES), votes::OF_PROPOSAL.of(no));
+            match self.add_list(&name, list.clone().with("keys", true)).await {
+                // An older node has no such parameter.
+                Err(ExportError::Api(error)) if error.code == "invalid_query" => {
+                    self.add_list(&name, list).await?
+                }
+                added => added?,
+            }
+            if proposal.state.electorate_size.is_some() {
+                self.add_list(&of_proposal(no, ELECTORS), governance::ELECTORATE.of(no))
+                    .await?;
+                self.add_list(&of_proposal(no, EVIDENCE), governance::EVIDENCE.of(no))
+                    .await?;
+                let results = self
+                    .api
+                    .get(&results::OF_PROPOSAL.of(no).unparsed())
+                    .await?;
+                self.add(&of_proposal(no, RESULTS), &results)?;
+            }
         }
         for (name, target) in follow_ups(no) {
             if let Some(content) = self.get_if_there(&target).await? {

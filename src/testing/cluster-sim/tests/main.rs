@@ -9,6 +9,7 @@ mod deadlines;
 mod deletions;
 mod disks;
 mod endpoints;
+mod exports;
 mod false_entries;
 mod false_members;
 mod false_times;
