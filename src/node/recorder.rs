@@ -4,9 +4,10 @@ use std::sync::Arc;
 
 use aegis_committee::{CommitReport, Leader, LeaderReport, RecordError, Recorder};
 use aegis_ledger::{
-    Answer, Ballot, Command, Entry, LedgerTime, LogIndex, OmittedBallot, Ordinal, Principal,
+    Answer, Ballot, Command, Entry, LedgerTime, LogIndex, OmittedBallot, Ordinal, Principal, query,
 };
 use aegis_raft::{Clock, RaftMemberRole, RaftNode, RaftSubmitError};
+use aegis_storage::Store;
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
 use tokio::sync::watch;
@@ -18,11 +19,14 @@ use super::replica::LedgerReplica;
 /// Maximum number of committed entries that a node may still have to apply while it judges its
 /// leader by its own ledger.
 const BEHIND_MAX: u64 = 64;
+/// A leader works on a step that is due if the timestamp of its last entry is at most this old.
+const WORKING_WITHIN_S: u64 = 10;
 
 /// Lets a validator write certificates and ballots to the ledger through the leader, and watch that
 /// leader.
 pub(super) struct LeaderRecorder {
     raft: Arc<RaftNode>,
+    store: Store,
     /// The time of the ledger's next automatic step, such as the end of a vote.
     due: watch::Receiver<Option<LedgerTime>>,
     clock: Arc<dyn Clock>,
@@ -34,6 +38,7 @@ impl LeaderRecorder {
     pub(super) fn new(replica: &LedgerReplica) -> Self {
         Self {
             raft: Arc::clone(&replica.raft),
+            store: replica.store.clone(),
             due: replica.progress.due.clone(),
             clock: Arc::clone(&replica.clock),
             admission: Arc::clone(&replica.admission),
@@ -90,6 +95,7 @@ impl Recorder for LeaderRecorder {
     fn leader(&self) -> LeaderReport {
         let Self {
             raft,
+            store,
             due,
             clock,
             admission,
@@ -107,6 +113,11 @@ impl Recorder for LeaderRecorder {
         let is_irreplaceable = leader.is_some_and(|leader| raft.is_irreplaceable(leader));
         let due = due.borrow().map(|due| due.0);
         let now = LedgerTime(clock.now_ms());
+        // A deletion stays due for many entries. The error can be ignored here, since a node stops if its store cannot be read.
+        let is_under_way = |due| {
+            query::core(&store.view())
+                .is_ok_and(|core| due <= core.time.0 && now < core.time.plus_s(WORKING_WITHIN_S))
+        };
         let voters = status.members.iter();
         let leader = leader.map(|leader| Leader {
             node: leader.get(),
@@ -120,7 +131,7 @@ impl Recorder for LeaderRecorder {
             applied,
             is_applying: applied < committed.max(comparisons.applied_by_quorum()),
             now,
-            overdue: due.filter(|due| *due < now.0),
+            overdue: due.filter(|due| *due < now.0 && !is_under_way(*due)),
             stamps_refused: admission.timestamps_refused(),
             voters: voters
                 .filter(|member| member.role == RaftMemberRole::Voter)

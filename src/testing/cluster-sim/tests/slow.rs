@@ -214,3 +214,25 @@ fn a_leader_with_slow_syncs_stays_while_it_cleans_its_files() {
     assert!(cleaned.is_some());
     assert_eq!(term(cluster, 1), before);
 }
+
+#[test]
+fn a_deletion_of_many_entries_does_not_count_against_the_leader() {
+    let cluster = &mut begun(Cluster::with_committee());
+    let mut document = proposal("Old", 60);
+    document["space"] = json!(cluster.found_club());
+    for _ in 0..50 {
+        cluster.post(1, "/proposals", &document).is(201);
+    }
+    cluster.skip(minutes(2));
+    cluster.run_for(seconds(5));
+    cluster.cli_ok("space delete club");
+    for node in cluster.ids() {
+        cluster.set_disk(node, Disk::Throttled(seconds(1)));
+    }
+    cluster.skip(minutes(8 * 24 * 60));
+    let began = cluster.world.now();
+    let is_done = |it: &mut Cluster| it.has_logged(1, "TEXTS_ERASED").then_some(());
+    assert!(cluster.within(minutes(5), is_done).is_some());
+    assert!(cluster.world.now() > began + seconds(12));
+    assert!(!cluster.has_logged(2, "complains about its leader"));
+}
