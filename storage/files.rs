@@ -64,7 +64,7 @@ pub(crate) fn remove_if_present(path: &Path) -> io::Result<()> {
 }
 
 /// Returns true if a folder is missing, is empty, or contains only the `lost+found` of a new file system.
-pub fn is_empty_dir(dir: &Path) -> io::Result<bool> {
+pub(crate) fn is_empty_dir(dir: &Path) -> io::Result<bool> {
     let entries = match fs::read_dir(dir) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(true),
         entries => entries?,

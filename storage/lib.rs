@@ -68,6 +68,7 @@ mod log_reader;
 mod open;
 mod options;
 mod presence;
+mod replace;
 mod schema;
 mod snapshot;
 mod space;
@@ -89,11 +90,11 @@ pub use committee::{
 pub use create::CreateError;
 pub use encryption::DiskEncryption;
 pub use fatal::{EXIT_CODE, FatalError, FatalHook, Stopped, exit_now};
-pub use files::is_empty_dir;
 pub use identity::Identity;
 pub use log::{LogBounds, LogRecord, ReadLogError};
 pub use open::{CheckedFolder, OpenError};
 pub use options::{AppliedReport, StoreObserver, StoreOptions, SyncedReport};
+pub use replace::{DataReplacement, has_data, is_in_use, replaced_folders};
 pub use snapshot::{
     BadSnapshot, Chunk, InstallError, ReceiveError, RestoreError, SaveError, SnapshotDir,
     SnapshotFile, SnapshotHeader, SnapshotInfo, SnapshotReader, SnapshotReceiver, SnapshotRecord,

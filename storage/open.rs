@@ -22,6 +22,7 @@ use crate::options::StoreOptions;
 use crate::schema::{COMMITTEE, Db, FamilyKind, META, Tuning};
 use crate::space::{Ballast, SpaceMonitor};
 use crate::torn::LogSurvey;
+use crate::view::StoreView;
 use crate::watermark::Watermark;
 use crate::zstd_mark::ZstdMark;
 
@@ -36,7 +37,7 @@ pub enum OpenError {
     Missing { dir: PathBuf },
     #[error("{} is in use by another process; stop that one first", dir.display())]
     Locked { dir: PathBuf },
-    #[error("{} was not completely created or restored; remove it and begin again", dir.display())]
+    #[error("{} was not completely created or restored; run the restore again, or remove the folder of a new node", dir.display())]
     Incomplete { dir: PathBuf },
     /// An earlier process has marked the folder after a failed write or sync.
     #[error("{} must not be used any more: {reason}", dir.display())]
@@ -247,6 +248,19 @@ impl CheckedFolder {
     #[must_use]
     pub const fn identity(&self) -> &Identity {
         &self.identity
+    }
+
+    /// Reads the tables without writing to the folder. `read` also gets the last index of the log.
+    pub fn read<T>(&self, read: impl FnOnce(&StoreView, Option<u64>) -> T) -> Result<T, OpenError> {
+        let opened = self
+            .folder
+            .survey
+            .while_cut(|| check(&self.folder, EngineAccess::Read));
+        let opened = opened.map_err(OpenError::io(&self.folder.layout.db()))??;
+        Ok(read(
+            &StoreView::of(opened.generation),
+            opened.log.bounds().last,
+        ))
     }
 
     pub(crate) const fn options(&self) -> &StoreOptions {

@@ -36,21 +36,30 @@ pub enum RemedyCommand<'a> {
     RemoveFile {
         path: &'a str,
     },
+    RemoveFolder {
+        path: &'a str,
+    },
     RemoveNode {
         id: u64,
     },
     Renew {
         id: u64,
     },
+    RenewFor {
+        id: u64,
+        host: &'a str,
+    },
     Replace {
         old: u64,
         new: Option<u64>,
     },
-    RestoreHelp,
-    /// Creates the data folders of these nodes from the file that [`Self::SaveOwnState`] has saved from node `from`.
+    /// Restores the cluster from the data of a stopped node.
+    RestoreSurvivor {
+        id: u64,
+    },
+    /// Restores the cluster from the file that [`Self::SaveOwnState`] has saved from node `from`.
     RestoreOwnState {
         from: u64,
-        nodes: &'a [u64],
     },
     NameDeciders,
     /// Repeats a halted vote.
@@ -113,21 +122,19 @@ impl RemedyCommand<'_> {
             }
             Self::ReleaseLevel => "aegis cluster level release".to_owned(),
             Self::RemoveFile { path } => format!("rm {}", quoted(path)),
+            Self::RemoveFolder { path } => format!("rm -r {}", quoted(path)),
             Self::RemoveNode { id } => format!("aegis cluster remove {id}"),
             Self::Renew { id } => format!("aegis init --dir {} --renew {id}", Self::DIR),
+            Self::RenewFor { id, host } => {
+                format!("{} --host {}", Self::Renew { id }.line(), quoted(host))
+            }
             Self::Replace { old, new } => {
                 let new = new.map_or_else(|| "NUMBER".to_owned(), |new| new.to_string());
                 format!("aegis cluster replace {old} --with {new}")
             }
-            Self::RestoreHelp => "aegis restore --help".to_owned(),
-            Self::RestoreOwnState { from, nodes } => {
-                let configs = nodes
-                    .iter()
-                    .map(|id| format!("{}/node-{id}/node.toml", Self::DIR));
-                format!(
-                    "aegis snapshot restore node-{from}.snapshot --to {}",
-                    configs.collect::<Vec<_>>().join(" ")
-                )
+            Self::RestoreSurvivor { id } => format!("aegis restore --survivor {id}"),
+            Self::RestoreOwnState { from } => {
+                format!("aegis restore node-{from}.snapshot --only-backup")
             }
             Self::SaveOwnState { id, endpoint } => {
                 format!(

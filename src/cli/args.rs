@@ -128,7 +128,7 @@ pub(crate) enum CliCommand {
     Checkpoint(checkpoint::CheckpointArgs),
     /// Copy, recount and serve the public decisions of a cluster
     Mirror(mirror::MirrorArgs),
-    /// Rebuild a whole cluster from a snapshot
+    /// Return a stopped cluster to a backup
     Restore(restore::RestoreArgs),
     /// Save, check and restore snapshots
     #[command(subcommand)]
@@ -246,6 +246,9 @@ impl CliCommand {
             Self::Status(args) => block_on(status::run(context, &args)),
             Self::Doctor(args) => block_on(doctor::run(context, &args)),
             Self::Autopilot => block_on(autopilot::run(context)),
+            Self::Cluster(cluster::ClusterCommand::Replace(args)) if args.through.is_some() => {
+                init::successor::run(context, args)
+            }
             Self::Cluster(command) => block_on(cluster::run(context, &command)),
             Self::Committee(command) => block_on(committee::run(context, &command)),
             Self::Checkpoint(args) => block_on(checkpoint::run(context, &args)),

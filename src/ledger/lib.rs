@@ -208,6 +208,7 @@ pub use tables::statement::{
 };
 pub use tables::table::Table;
 pub use tables::terms::{OptionTerms, Terms};
+pub use texts::orders::ERASURE_DELAY_S;
 pub use types::audit::{AuditEntry, ChainError, ChainVerifier};
 pub use types::choice::{Alternative, Choice, Marks, Ranking};
 pub use types::codec;

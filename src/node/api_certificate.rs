@@ -18,10 +18,11 @@ use aegis_files::secret;
 use aegis_http::Security;
 use anyhow::{Context, Result, ensure};
 use rustls::ServerConfig;
+use rustls::client::verify_server_name;
 use rustls::crypto::{CryptoProvider, aws_lc_rs};
 use rustls::pki_types::pem::PemObject as _;
-use rustls::pki_types::{CertificateDer, PrivateKeyDer};
-use rustls::server::{ClientHello, ResolvesServerCert};
+use rustls::pki_types::{CertificateDer, PrivateKeyDer, ServerName};
+use rustls::server::{ClientHello, ParsedCertificate, ResolvesServerCert};
 use rustls::sign::CertifiedKey;
 use rustls::version::TLS13;
 use x509_parser::parse_x509_certificate;
@@ -31,6 +32,8 @@ use crate::changed_files::WatchedFiles;
 use crate::observe::metrics::gauges;
 use crate::observe::targets;
 
+/// The name of a cluster's own authority begins like this.
+const OWN_ISSUER: &str = "CN=aegis ";
 /// The protocols offered with ALPN, in order of preference.
 const PROTOCOLS: [&[u8]; 2] = [b"h2", b"http/1.1"];
 /// The alarm `certificate_ends` is raised when less than a twelfth of a certificate's validity is left, but at most 90
@@ -104,6 +107,29 @@ impl ApiCertificate {
             Alarm::new("certificate_ends", problem).with_remedy(format!(
                 "renew it with {}, or find out why the program that renews it has not done so",
                 RemedyCommand::Renew { id: node }
+            ))
+        })
+    }
+
+    /// Returns an alarm if the certificate is not for the node's address. One of another authority may be meant for a
+    /// public name alone.
+    pub(crate) fn name_alarm(&self, node: u64, address: &str) -> Option<Alarm> {
+        let current = self.current.read().unwrap_or_else(PoisonError::into_inner);
+        let leaf = current.end_entity_cert().ok()?;
+        let (_, parsed) = parse_x509_certificate(leaf).ok()?;
+        let host = address.rsplit_once(':')?.0.trim_matches(['[', ']']);
+        let named = verify_server_name(
+            &ParsedCertificate::try_from(leaf).ok()?,
+            &ServerName::try_from(host).ok()?,
+        );
+        (named.is_err() && parsed.issuer().to_string().starts_with(OWN_ISSUER)).then(|| {
+            let problem = format!(
+                "clients refuse this node at {address}, since {} is for other hosts",
+                self.certificate.display()
+            );
+            Alarm::new("certificate_name", problem).with_remedy(format!(
+                "renew it with {}",
+                RemedyCommand::RenewFor { id: node, host }
             ))
         })
     }

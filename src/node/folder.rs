@@ -22,12 +22,14 @@
 mod archive;
 mod authority;
 mod certificates;
+mod data;
 mod error;
 mod new_store;
 mod node_keys;
 mod own;
 mod plan;
 mod register;
+mod state;
 
 use std::fs;
 use std::io;
@@ -44,12 +46,15 @@ use zeroize::Zeroizing;
 use crate::offline::{RestoreResult, SavedMember};
 pub use archive::pack;
 use authority::Credential;
+pub use data::{ConfiguredNode, ReplacedData};
 use error::FolderResult;
 pub use error::{FolderError, HalfMadeFolder};
 pub use node_keys::NodeKeys;
 pub use own::NodeFolder;
 pub use plan::{NodePlan, NodeSeating, Ports, SeatKey, split_address};
 pub use register::{NodeJob, RecordedNode, Register};
+pub(crate) use state::old_data;
+pub use state::{FolderState, PresentNode};
 
 /// The prefix of an administrator's token, so that people and secret scanners recognise it.
 const TOKEN_PREFIX: &str = "aegis_admin_";
@@ -59,9 +64,13 @@ const OPERATOR: &str = "operator";
 pub const GENESIS: &str = "genesis.json";
 pub const AUTHORITY: &str = "ca.pem";
 /// The file beside a node's configuration with the number of its last restore. It outlives the data folder.
-pub const LAST_RESTORE: &str = "last-restore";
+const LAST_RESTORE: &str = "last-restore";
 /// The file beside a node's configuration with its incarnation, unless that is 0.
-pub const INCARNATION: &str = "incarnation";
+const INCARNATION: &str = "incarnation";
+pub const CONFIG: &str = "node.toml";
+const STORE: &str = "store";
+/// The names of folders with the files of an earlier node begin like this.
+const ABANDONED: &str = "abandoned-";
 /// A new volume has this folder.
 const LOST_AND_FOUND: &str = "lost+found";
 /// The key of a node's seat, in the node's folder.
@@ -112,7 +121,7 @@ impl ClusterFolder {
 
     /// Returns the certificates of the cluster's authorities, or nothing if the file is missing.
     pub fn read_authority(&self) -> FolderResult<String> {
-        let path = self.authority();
+        let path = self.public_file(AUTHORITY);
         let text = path.exists().then(|| read_public(&path)).transpose()?;
         Ok(String::from_utf8(text.unwrap_or_default()).context(path.display().to_string())?)
     }
@@ -129,16 +138,31 @@ impl ClusterFolder {
         if folder.operator() != found || !folder.authority_key().exists() {
             return Err(FolderError::NotOperator(operator.to_owned()));
         }
-        for name in [GENESIS, AUTHORITY] {
-            let (copy, place) = (found.join(name), folder.0.join(name));
-            if copy.exists() && !place.exists() {
-                secret::create_public(&place, &read_public(&copy)?)?;
-            }
-        }
-        if !folder.genesis().exists() {
+        if !folder.public_file(GENESIS).exists() {
             return Err(FolderError::NoGenesis(folder.genesis()));
         }
         Ok(folder)
+    }
+
+    /// Returns the path of a public file, or that of its copy in the operator's folder if only this is left.
+    fn public_file(&self, name: &str) -> PathBuf {
+        let (place, copy) = (self.0.join(name), self.operator().join(name));
+        if !place.exists() && copy.exists() {
+            copy
+        } else {
+            place
+        }
+    }
+
+    /// Creates the public files again from their copies.
+    pub fn restore_public_files(&self) -> FolderResult<()> {
+        for name in [GENESIS, AUTHORITY] {
+            let (found, place) = (self.public_file(name), self.0.join(name));
+            if found != place {
+                secret::create_public(&place, &read_public(&found)?)?;
+            }
+        }
+        Ok(())
     }
 
     /// Reads the register of the cluster's nodes. Older versions wrote no register: then the nodes' folders are read,
@@ -188,6 +212,7 @@ impl ClusterFolder {
                 seat_key,
                 zone: node.zone.clone(),
                 job_without_vote: Some(node.job).filter(|job| *job != NodeJob::Voter),
+                replaces: node.replaces,
                 is_gone: false,
             };
             register.nodes.insert(node.id, made);
@@ -266,7 +291,7 @@ impl ClusterFolder {
     }
 
     pub fn node_config(&self, id: u64) -> PathBuf {
-        self.node(id).join("node.toml")
+        self.node(id).join(CONFIG)
     }
 
     pub fn read_node_config(&self, id: u64) -> FolderResult<Config> {
@@ -299,7 +324,12 @@ impl ClusterFolder {
         let cluster_id = in_new_folder(dir, || {
             let roots = folder.make_roots(name, administrators, nodes)?;
             for node in nodes {
-                roots.make(node, nodes, StoreFolder::Make { incarnation: 0 })?;
+                roots.make(
+                    &folder.node(node.id),
+                    node,
+                    nodes,
+                    StoreFolder::Make { incarnation: 0 },
+                )?;
             }
             folder.remember(nodes, &[])?;
             Ok(roots.genesis.cluster_id())
@@ -307,9 +337,10 @@ impl ClusterFolder {
         Ok((folder, cluster_id))
     }
 
-    /// Creates the folders of more nodes. Their configurations name `founders` as the first members.
+    /// Creates the folders of more nodes in `parent`. Their configurations name `founders` as the first members.
     pub fn add_nodes(
         &self,
+        parent: &Path,
         nodes: &[NodePlan],
         founders: &[NodePlan],
         seat_keys: Vec<SeatKey>,
@@ -318,28 +349,20 @@ impl ClusterFolder {
         let mut roots = self.read_roots()?;
         roots.seat_keys = seat_keys;
         for node in nodes {
-            let dir = self.node(node.id);
+            let dir = parent.join(node.name());
             if dir.exists() {
                 return Err(FolderError::Occupied(dir));
             }
         }
         for node in nodes {
-            roots.make(node, founders, store)?;
+            roots.make(&parent.join(node.name()), node, founders, store)?;
         }
         Ok(roots.genesis.cluster_id())
     }
 
-    /// Removes the folders of new nodes after a failure.
-    pub fn remove_new_nodes(&self, nodes: &[NodePlan]) -> Result<(), HalfMadeFolder> {
-        let mut folders = nodes.iter().map(|node| self.node(node.id));
-        folders.try_for_each(|dir| {
-            fs::remove_dir_all(&dir).map_err(|error| HalfMadeFolder { dir, error })
-        })
-    }
-
     /// Reads the cluster's genesis document.
     pub fn read_genesis(&self) -> FolderResult<Genesis> {
-        let path = self.genesis();
+        let path = self.public_file(GENESIS);
         Ok(Genesis::parse(read_public(&path)?).context(path.display().to_string())?)
     }
 
@@ -349,7 +372,7 @@ impl ClusterFolder {
         name: &str,
         administrators: u64,
         nodes: &[NodePlan],
-    ) -> FolderResult<NodeFolderInput<'_>> {
+    ) -> FolderResult<NodeFolderInput> {
         secret::create_folder(&self.operator())?;
         let registrar = new_key(&self.registrar_key())?;
         let administrators = self.administrator_keys(administrators);
@@ -368,7 +391,6 @@ impl ClusterFolder {
         }
         secret::create(&self.authority_key(), &authority.key)?;
         Ok(NodeFolderInput {
-            folder: self,
             genesis,
             authority,
             admin_token: Digest::of(token.as_bytes()),
@@ -378,8 +400,8 @@ impl ClusterFolder {
         })
     }
 
-    fn read_roots(&self) -> FolderResult<NodeFolderInput<'_>> {
-        let (genesis, path) = (self.read_genesis()?, self.authority());
+    fn read_roots(&self) -> FolderResult<NodeFolderInput> {
+        let (genesis, path) = (self.read_genesis()?, self.public_file(AUTHORITY));
         let key = secret::read(&self.authority_key())?;
         let authority = if path.exists() {
             let certificate =
@@ -395,7 +417,6 @@ impl ClusterFolder {
             plain_http, names, ..
         } = self.register()?;
         Ok(NodeFolderInput {
-            folder: self,
             genesis,
             authority,
             admin_token: self.admin_token_digest()?,
@@ -407,8 +428,7 @@ impl ClusterFolder {
 }
 
 /// Everything that is needed to create a node's folder.
-struct NodeFolderInput<'r> {
-    folder: &'r ClusterFolder,
+struct NodeFolderInput {
     genesis: Genesis,
     authority: Credential,
     admin_token: Digest,
@@ -419,10 +439,15 @@ struct NodeFolderInput<'r> {
     seat_keys: Vec<SeatKey>,
 }
 
-impl NodeFolderInput<'_> {
-    fn make(&self, node: &NodePlan, founders: &[NodePlan], store: StoreFolder) -> FolderResult<()> {
-        let dir = self.folder.node(node.id);
-        in_new_folder(&dir, || self.fill(&dir, node, founders, store))
+impl NodeFolderInput {
+    fn make(
+        &self,
+        dir: &Path,
+        node: &NodePlan,
+        founders: &[NodePlan],
+        store: StoreFolder,
+    ) -> FolderResult<()> {
+        in_new_folder(dir, || self.fill(dir, node, founders, store))
     }
 
     fn fill(
@@ -451,7 +476,7 @@ impl NodeFolderInput<'_> {
         for (name, text) in [
             (GENESIS, self.genesis.bytes()),
             (AUTHORITY, self.authority.certificate.as_bytes()),
-            ("node.toml", config.as_bytes()),
+            (CONFIG, config.as_bytes()),
         ] {
             secret::create_public(&dir.join(name), text)?;
         }
@@ -462,7 +487,7 @@ impl NodeFolderInput<'_> {
         }
         if let StoreFolder::Make { incarnation } = store {
             let cluster_id = self.genesis.cluster_id();
-            new_store::create(&dir.join("store"), cluster_id, node.id, incarnation)?;
+            new_store::create(&dir.join(STORE), cluster_id, node.id, incarnation)?;
             if incarnation > 0 {
                 secret::replace_public(&dir.join(INCARNATION), format!("{incarnation}\n"))?;
             }

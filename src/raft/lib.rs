@@ -82,7 +82,9 @@ pub use node::transfer::StopResult;
 pub use node::{BootstrapError, RaftNode, RaftParts, RecoverError, StartError};
 pub use observer::{NoObserver, Observer};
 pub use reads::BarrierError;
-pub use restore::{IncarnationStart, IncarnationStartError, incarnation_start, members_at};
+pub use restore::{
+    IncarnationStart, IncarnationStartError, incarnation_start, members_at, restores_before,
+};
 pub use retention::{LogRetention, NoRetention};
 pub use settings::{RaftSettings, SettingsError};
 pub use snapshot::failures::{SnapshotRefusal, SnapshotRefusalCause, UnwrittenSnapshot};

@@ -44,6 +44,12 @@ pub enum IncarnationStartError {
     Members { reason: String },
 }
 
+/// Returns the number of restores before a log entry.
+#[must_use]
+pub const fn restores_before(index: u64) -> u64 {
+    index / INCARNATION_ENTRIES
+}
+
 /// Returns the members at an applied position, with their roles.
 pub fn members_at(
     applied: &Applied,
@@ -73,7 +79,7 @@ pub fn incarnation_start(
 ) -> Result<IncarnationStart, IncarnationStartError> {
     let mut state = read(&snapshot.applied)?;
     let before = state.last.ok_or(IncarnationStartError::Empty)?;
-    let restores = restores.max(before.index / INCARNATION_ENTRIES) + 1;
+    let restores = restores.max(restores_before(before.index)) + 1;
     let last = log_id(
         before.leader_id.term,
         restores.saturating_mul(INCARNATION_ENTRIES),

@@ -160,7 +160,7 @@ pub(crate) fn discard(db: &Db, number: u64) {
 /// its records need not be on disk before that.
 pub(super) fn fill<E>(
     generation: &Generation,
-    reader: SnapshotReader<File>,
+    reader: SnapshotReader<impl std::io::Read>,
 ) -> Result<SnapshotInfo, E>
 where
     E: From<BadSnapshot> + From<rocksdb::Error>,

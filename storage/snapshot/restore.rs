@@ -1,7 +1,7 @@
 //! Creates a data folder from a snapshot.
 
 use std::error::Error;
-use std::fs::File;
+use std::io::Read;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -53,15 +53,14 @@ pub enum RestoreError {
 /// The snapshot is verified at the same time. If the restore fails or is interrupted, the folder cannot be opened. It
 /// must be deleted before another attempt.
 pub fn restore(
-    snapshot: &Path,
+    snapshot: impl Read,
     dir: &Path,
     identity: &Identity,
     applied: &Applied,
     purged: &[u8],
     amend: impl FnOnce(&dyn Archive) -> Result<Vec<Change>, Box<dyn Error + Send + Sync>>,
 ) -> Result<SnapshotInfo, RestoreError> {
-    let file = File::open(snapshot).map_err(BadSnapshot::Io)?;
-    let reader = SnapshotReader::new(file)?;
+    let reader = SnapshotReader::new(snapshot)?;
     let header = reader.header();
     if header.cluster_id != identity.cluster_id {
         return Err(RestoreError::OtherCluster {

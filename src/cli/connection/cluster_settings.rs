@@ -11,7 +11,6 @@ use aegis_client::Client;
 use aegis_client::readings::PATIENCE;
 use aegis_config::SettingsReport;
 use aegis_crypto::Digest;
-use aegis_files::secret;
 use futures::future::join_all;
 use serde::{Deserialize, Serialize};
 
@@ -121,11 +120,6 @@ impl ClusterSettings {
             Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
             Err(error) => Err(Failure::context(what)(error)),
         }
-    }
-
-    pub(crate) fn write(&self, path: &Path) -> Result<(), Failure> {
-        let text = serde_json::to_string_pretty(self).map_err(Failure::failed)?;
-        secret::replace(path, &format!("{text}\n")).map_err(Failure::failed)
     }
 }
 

@@ -1,14 +1,16 @@
-//! `aegis folder`: the node's half of `aegis init --through`.
+//! `aegis folder`: the node's half of the commands with `--through`.
 
 use std::io;
 use std::path::PathBuf;
 
 use aegis_node::folder::NodeFolder;
+use aegis_node::offline::back_up_folder;
 use clap::{Args, Subcommand};
 use serde_json::json;
 
 use crate::connection::context::Context;
-use crate::terminal::failure::Failure;
+use crate::terminal::console::Console;
+use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum FolderCommand {
@@ -16,6 +18,24 @@ pub(crate) enum FolderCommand {
     Keys(FolderArgs),
     /// Take the files that `aegis init` has made for these keys, as a tar archive on standard input
     Take(FolderArgs),
+    /// Print what the folder has, for `aegis restore`
+    State(FolderArgs),
+    /// Write a backup of the stopped node's data to standard output
+    Backup {
+        /// The log index of the data, from `aegis folder state`
+        index: u64,
+        #[command(flatten)]
+        folder: FolderArgs,
+    },
+    /// Move the stopped node's data aside, and take that of `aegis restore` as a tar archive on standard input
+    TakeData(FolderArgs),
+    /// Move all files of a stopped node aside, for `aegis cluster replace`
+    Retire {
+        /// The node's number; the files of another node stay
+        id: u64,
+        #[command(flatten)]
+        folder: FolderArgs,
+    },
 }
 
 #[derive(Debug, Args)]
@@ -23,6 +43,19 @@ pub(crate) struct FolderArgs {
     /// The node's folder
     #[arg(long, value_name = "DIR", env = "AEGIS_NODE_DIR", default_value = ".")]
     dir: PathBuf,
+}
+
+struct DeliveredBytes<'c>(&'c mut Console);
+
+impl io::Write for DeliveredBytes<'_> {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        let delivered = self.0.deliver_bytes(bytes).map(|()| bytes.len());
+        delivered.map_err(|failure| io::Error::other(failure.to_string()))
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
 }
 
 pub(crate) fn run(context: &mut Context<'_>, command: &FolderCommand) -> Result<(), Failure> {
@@ -38,6 +71,40 @@ pub(crate) fn run(context: &mut Context<'_>, command: &FolderCommand) -> Result<
             context
                 .console
                 .show(&json!({"id": id}), format_args!("Node {id} has its files."))
+        }
+        FolderCommand::State(args) => {
+            let state = NodeFolder::at(&args.dir).state().map_err(Failure::failed)?;
+            context.console.deliver_json(&state)
+        }
+        FolderCommand::Backup { index, folder } => {
+            let state = NodeFolder::at(&folder.dir)
+                .state()
+                .map_err(Failure::failed)?;
+            let data = state.data.iter().find(|it| it.position.index == *index);
+            let data = data.ok_or_else(|| {
+                Failure::say(
+                    Exit::NotFound,
+                    "the folder has no such data of a stopped node",
+                )
+            })?;
+            back_up_folder(&data.dir, DeliveredBytes(&mut context.console)).map_err(Failure::failed)
+        }
+        FolderCommand::TakeData(args) => {
+            let replaced = NodeFolder::at(&args.dir)
+                .take_data(io::stdin().lock())
+                .map_err(Failure::failed)?;
+            context
+                .console
+                .show(&replaced, "The node has its new data.")
+        }
+        FolderCommand::Retire { id, folder } => {
+            let moved = NodeFolder::at(&folder.dir)
+                .retire(*id)
+                .map_err(Failure::failed)?;
+            context.console.show(
+                &json!({"old_data": moved}),
+                format_args!("Node {id} is not in this folder any more."),
+            )
         }
     }
 }

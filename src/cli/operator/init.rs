@@ -1,13 +1,13 @@
 //! `aegis init`: creates the files of a new cluster, or of another node.
 
 mod add_node;
-mod running;
+pub(crate) mod successor;
 
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::{Jwk, SeatCount};
 use aegis_node::folder::{
-    ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder,
+    ClusterFolder, NodeJob, NodePlan, NodeSeating, Ports, SEAT_KEY, StoreFolder, split_address,
 };
 use clap::Args;
 use serde_json::json;
@@ -16,17 +16,20 @@ use crate::connection::context::Context;
 use crate::operator::node_options::check_one_for_each;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::own_keys::OwnKeysArgs;
+use crate::operator::running;
 use crate::operator::taken_settings::Succession;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::jwk::parse_jwk;
+use crate::terminal::runtime::block_on;
 
 /// A cluster with this many voting nodes gets a witness by default. Its committee then has four seats, which tolerate
 /// one dishonest member.
 const VOTERS_WITH_WITNESS: u64 = 3;
 /// The largest number of nodes of a new cluster.
 const NODES_MAX: u64 = 31;
+const DEFAULT_PORT: u16 = 8003;
 
-#[derive(Debug, Args)]
+#[derive(Debug, Default, Args)]
 #[command(group = clap::ArgGroup::new("existing").args(["add_node", "rebuild"]).multiple(true))]
 pub(crate) struct InitArgs {
     /// The folder in which the cluster's files are created; for options that change a cluster, such as --add-node, its
@@ -61,15 +64,15 @@ pub(crate) struct InitArgs {
     administrators: u64,
     /// The nodes' host name or IP address, by default 127.0.0.1; if they differ, repeat the option for each node
     ///
-    /// With --renew, the default is the last host of the node.
+    /// With --renew, the default is the host that the running cluster names.
     #[arg(long = "host", value_name = "HOST")]
     hosts: Vec<String>,
     /// The API port of the first node
     ///
     /// By default the first node uses the ports 8003, 8004 and 8006. The next node on the same host uses 8013, 8014 and
-    /// 8016.
-    #[arg(long, value_name = "PORT", default_value_t = 8003)]
-    port: u16,
+    /// 8016. An added node gets the ports of the cluster.
+    #[arg(long, value_name = "PORT")]
+    port: Option<u16>,
     /// Create the files of another node of the cluster
     ///
     /// The node gets the settings of the running nodes. The command asks them at --endpoint and at the addresses in DIR.
@@ -140,7 +143,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         voters: args.nodes,
         witnesses: args.witnesses_of_new(),
     };
-    let mut plan = plan(size, &args.hosts(), args.port)?;
+    let mut plan = plan(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?;
     check_one_for_each(&plan, args.zones.len(), "zones", "--zone")?;
     check_one_for_each(
         &plan,
@@ -152,8 +155,7 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
 
     for (at, node) in plan.iter_mut().enumerate() {
         if args.committee {
-            let own = node.own_keys.as_ref().map(|own| own.seat_key);
-            let key = own.or(args.seat_public_keys.get(at).copied());
+            let key = node.own_seat_key.or(args.seat_public_keys.get(at).copied());
             node.seating = key.map_or(NodeSeating::One, NodeSeating::WithKey);
         }
         node.zone = args.zones.get(at).cloned();
@@ -257,7 +259,8 @@ pub(crate) fn show_start(context: &mut Context<'_>, folder: &ClusterFolder, plan
     let console = &mut context.console;
     let starts = Vec::from_iter(plan.iter().filter_map(|node| start_command(folder, node)));
     match starts.is_empty() {
-        true => console.line("\nAll nodes have their files, and those that wait start now."),
+        true => console
+            .line("\nAll nodes have their files, and those that wait start now. Start the others."),
         false => console.line(format_args!(
             "\nStart each node on its machine:\n  {}",
             starts.join("\n  ")
@@ -343,7 +346,10 @@ fn warn(context: &mut Context<'_>, plan: &[NodePlan]) {
 
 fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Failure> {
     let folder = find(&args.dir)?;
-    let hosts = folder.hosts_of(id, &args.hosts)?;
+    let hosts = match args.hosts.is_empty() {
+        true => present_hosts(context, &folder, id)?,
+        false => args.hosts.clone(),
+    };
     let own = args.own.read(
         context,
         0,
@@ -354,19 +360,46 @@ fn renew(context: &mut Context<'_>, args: &InitArgs, id: u64) -> Result<(), Fail
     args.own.deliver(&made, &hosts[0])?;
     context
         .console
-        .json(&json!({"id": id, "dir": made.to_string_lossy()}))?;
+        .json(&json!({"id": id, "dir": made.to_string_lossy(), "hosts": hosts}))?;
+    let hosts = hosts.join(", ");
     if !made.exists() {
         context.console.line(format_args!(
-            "Node {id} has its new certificates, and uses them within ten seconds."
+            "Node {id} has its new certificates for {hosts}, and uses them within ten seconds."
         ));
         return Ok(());
     }
     context.console.line(format_args!(
-        "Created certificates for node {id} in {}: node.pem for other nodes (valid ten years) and api.pem for\n\
+        "Created certificates for node {id} at {hosts} in {}: node.pem for other nodes (valid ten years) and api.pem for\n\
          clients (valid 825 days). Copy them over the node's old files, and send the node SIGHUP.",
         made.display()
     ));
     Ok(())
+}
+
+/// The running cluster knows the node's address. Only the operator's folder knows its further names.
+fn present_hosts(
+    context: &mut Context<'_>,
+    folder: &ClusterFolder,
+    id: u64,
+) -> Result<Vec<String>, Failure> {
+    let running = block_on(running::ask(context, folder))?.ok();
+    let Some(host) = running.as_ref().and_then(|it| it.host_of(id)) else {
+        let hosts = folder.hosts_of(id)?;
+        context.console.note(format_args!(
+            "note: no running cluster names node {id}, so its host comes from the operator's folder"
+        ));
+        return Ok(hosts);
+    };
+    let further = folder
+        .register()?
+        .nodes
+        .remove(&id)
+        .into_iter()
+        .flat_map(|it| it.other_hosts);
+    Ok([host.to_owned()]
+        .into_iter()
+        .chain(further.filter(|it| it != host))
+        .collect())
 }
 
 fn renew_authority(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
@@ -398,7 +431,7 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         witnesses: args.witnesses.unwrap_or(others),
     };
     let old = OldNodes::named(&args.settings_from, genesis.cluster_id())?;
-    let mut plan: Vec<_> = plan(size, &args.hosts(), args.port)?
+    let mut plan: Vec<_> = plan(size, &args.hosts(), args.port.unwrap_or(DEFAULT_PORT))?
         .into_iter()
         .map(|node| NodePlan {
             seating: if seats.iter().any(|seat| seat.name.as_str() == node.name()) {
@@ -418,7 +451,13 @@ fn rebuild(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
         unknown_because: "this command reads no backup",
     };
     let settings = succession.hand_over(&folder, &mut plan)?;
-    let cluster_id = folder.add_nodes(&plan, &plan, Vec::new(), StoreFolder::LeaveOut)?;
+    let cluster_id = folder.add_nodes(
+        folder.dir(),
+        &plan,
+        &plan,
+        Vec::new(),
+        StoreFolder::LeaveOut,
+    )?;
     folder.remember(&plan, &[])?;
     let configs: Vec<String> = plan
         .iter()
@@ -493,6 +532,12 @@ pub(crate) fn plan(size: Size, hosts: &[String], port: u16) -> Result<Vec<NodePl
     }
 
     Ok(plan)
+}
+
+/// Returns the API port of the first node on a machine of a cluster with these addresses.
+pub(crate) fn first_port<'a>(addresses: impl Iterator<Item = &'a String>) -> u16 {
+    let ports = addresses.filter_map(|address| Some(split_address(address)?.1));
+    ports.min().unwrap_or(DEFAULT_PORT)
 }
 
 fn no_ports(base: u16) -> Failure {

@@ -7,7 +7,6 @@ use std::path::{Path, PathBuf};
 use aegis_answers::cluster::NodeNumber;
 use aegis_config::{Config, Inheritance, SettingsReport};
 use aegis_crypto::Digest;
-use aegis_files::secret;
 use aegis_node::folder::{NodeJob, Register};
 use aegis_node::offline::SnapshotSummary;
 
@@ -95,33 +94,35 @@ impl OldNodes {
         self.add_settings(cluster, "");
     }
 
-    /// Adds the settings of a backup, and the later ones that can be found: those of `newer`, and of the newest backup in
-    /// the same folder. The cluster may have been closed after the snapshot.
-    pub(crate) fn add_backup(
-        &mut self,
-        file: &Path,
-        snapshot: &SnapshotSummary,
-        newer: Option<&Path>,
-    ) -> Result<(), Failure> {
-        let cluster = snapshot.cluster_id;
-        if let Some(own) = of_cluster(&settings_file(file), cluster)? {
+    /// Adds the settings beside a snapshot.
+    pub(crate) fn add_backup(&mut self, snapshot: &Path, cluster: Digest) -> Result<(), Failure> {
+        if let Some(own) = of_cluster(&settings_file(snapshot), cluster)? {
             self.add_cluster(&own);
             self.warnings.extend(own.marks.iter().map(|it| plain(it)));
         }
-        match newer {
-            Some(folder) if folder.is_dir() => {
-                let node = folder.parent().filter(|_| folder.ends_with("store"));
-                let config = node.unwrap_or(folder).join("node.toml");
-                self.add_configs(config.exists().then_some(config), cluster)?;
-            }
-            Some(file) => {
-                if let Some(later) = of_cluster(&settings_file(file), cluster)? {
-                    self.add_settings(&later, &format!(" in {}", file.display()));
-                }
-            }
-            None => {}
+        Ok(())
+    }
+
+    /// Adds the settings beside a later snapshot. The cluster may have been closed in the meantime.
+    pub(crate) fn add_later(
+        &mut self,
+        snapshot: &Path,
+        name: &str,
+        cluster: Digest,
+    ) -> Result<(), Failure> {
+        if let Some(later) = of_cluster(&settings_file(snapshot), cluster)? {
+            self.add_settings(&later, &format!(" in {name}"));
         }
-        let newest = self.newest_in(secret::parent(file), cluster)?;
+        Ok(())
+    }
+
+    /// Adds the newest settings in a folder of backups. They can be read even if their snapshot is encrypted.
+    pub(crate) fn add_newest_in(
+        &mut self,
+        folder: &Path,
+        snapshot: &SnapshotSummary,
+    ) -> Result<(), Failure> {
+        let newest = self.newest_in(folder, snapshot.cluster_id)?;
         if let Some((path, later)) = newest.filter(|(_, later)| later.index > snapshot.index) {
             self.add_settings(&later, &format!(" in {}", path.display()));
         }

@@ -36,10 +36,16 @@ const ANSWERS_WITHIN: Duration = Duration::from_secs(5);
 #[derive(Debug, Args)]
 pub(crate) struct ReplaceArgs {
     /// The number of the node to replace
-    old: NodeNumber,
+    pub(crate) old: NodeNumber,
+    /// Create the new node through this shell command, as for `aegis init`
+    #[arg(long, value_name = "COMMAND", conflicts_with_all = ["new", "peer_address", "api_address", "seat_key"])]
+    pub(crate) through: Option<String>,
+    /// The host of the new node; by default that of the old one
+    #[arg(long, requires = "through", conflicts_with = "new")]
+    pub(crate) host: Option<String>,
     /// The number of the new node; create it with `aegis init --add-node --replaces`, and start it first
-    #[arg(long = "with", value_name = "ID")]
-    new: NodeNumber,
+    #[arg(long = "with", value_name = "ID", required_unless_present = "through")]
+    new: Option<NodeNumber>,
     /// The new node's address for other nodes, host:port, if the operator's folder does not have it
     #[arg(long, value_name = "ADDRESS", requires = "api_address")]
     peer_address: Option<String>,
@@ -56,10 +62,21 @@ pub(crate) struct ReplaceArgs {
 }
 
 impl ReplaceArgs {
+    fn new_id(&self) -> NodeNumber {
+        self.new
+            .expect("with --through, the new node is created first")
+    }
+
+    pub(crate) const fn continue_with(&mut self, new: NodeNumber) {
+        (self.new, self.is_confirmed) = (Some(new), true);
+    }
+
     pub(crate) fn confirmed(old: NodeNumber, new: &NodePlan, seat_key: Option<Jwk>) -> Self {
         Self {
             old,
-            new: NodeNumber(new.id),
+            through: None,
+            host: None,
+            new: Some(NodeNumber(new.id)),
             peer_address: Some(new.peer_address()),
             api_address: Some(new.api_address()),
             seat_key,
@@ -147,7 +164,7 @@ pub(crate) async fn run(
     client: &Client,
     args: &ReplaceArgs,
 ) -> Result<(), Failure> {
-    let (old, new) = (args.old, args.new);
+    let (old, new) = (args.old, args.new_id());
     if old == new {
         return Err(Failure::say(
             Exit::Usage,
@@ -263,7 +280,7 @@ pub(crate) async fn run(
                 return context.console.show(
                     &json!({"old": old, "new": new, "replaced": true}),
                     format_args!(
-                        "Node {new} has replaced node {old}. Stop node {old} and delete its folder."
+                        "Node {new} has replaced node {old}. If node {old} is still on a machine, stop it, and delete its files."
                     ),
                 );
             }
@@ -438,13 +455,12 @@ async fn give_seat(
 ) -> Result<(), Failure> {
     warn_of_lost_quorum(context, client).await?;
     let id = propose_key_once(client, &args.author, name, key).await?;
-    let waiting =
-        json!({"old": args.old, "new": args.new, "replaced": false, "proposal_id": id.to_string()});
+    let waiting = json!({"old": args.old, "new": args.new_id(), "replaced": false, "proposal_id": id.to_string()});
     context.console.show(&waiting, format_args!(
         "{id} proposes to give the committee seat {name} to node {}. The agents must approve it:\n  \
          aegis vote {id} for --agent ID --key FILE\n\
          When it is approved and certified (see `aegis results {id}`), run this command again to finish.",
-        args.new
+        args.new_id()
     ))
 }
 

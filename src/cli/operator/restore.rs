@@ -1,94 +1,108 @@
-//! `aegis restore`: rebuilds a whole cluster from a snapshot and the operator's folder.
-//!
-//! It either creates every node's folder with its data and its settings, ready to be copied and started, or it writes a
-//! plan for nodes that still have their other files.
+//! `aegis restore`: returns a whole cluster to a backup, or to the data of a node that has survived (ADR 71).
 
+mod backup;
+mod cluster;
 pub(crate) mod in_place;
 mod planned;
 mod report;
+mod scratch;
 mod seats;
+mod site;
+mod sources;
 mod successors;
+mod survey;
 
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
-use aegis_crypto::{SeatCount, SecretKey};
-use aegis_ledger::Genesis;
-use aegis_node::folder::{ClusterFolder, SeatKey, StoreFolder};
-use aegis_node::offline::{
-    RestoreInput, SavedMember, SnapshotSummary, members_in, restore, snapshot_summary,
-};
+use aegis_crypto::Digest;
+use aegis_files::secret;
+use aegis_node::folder::ClusterFolder;
 use clap::Args;
-use serde_json::json;
 
 use crate::connection::context::Context;
-use crate::operator::backup_paths::{drafts_file, settings_file};
-use crate::operator::init::show_start;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::own_keys::OwnKeysArgs;
-use crate::operator::taken_settings::Succession;
+use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
-use seats::RestoredSeats;
-use successors::Successors;
+use backup::OpenedBackup;
+use scratch::ScratchFolder;
+use site::NodeSite;
+use sources::{RestoreSources, SourceArgs};
 
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
-    /// The snapshot file from `aegis snapshot save`
-    snapshot: PathBuf,
-    /// The folder `operator` from `aegis init`; the nodes' folders are created beside it
+    /// The file from `aegis snapshot save`, or the folder of a stopped node
+    #[arg(required_unless_present = "survivor")]
+    backup: Option<PathBuf>,
+    /// Restore from the data of this stopped node: its number, or with --through its host
+    #[arg(long, value_name = "NODE", conflicts_with_all = ["backup", "plan"])]
+    survivor: Option<String>,
+    /// Check the backup and the keys, say what a restore would do, and change nothing
+    #[arg(long, conflicts_with = "plan")]
+    dry_run: bool,
+    /// The folder `operator` from `aegis init`; by default that of the token
+    ///
+    /// Without --through, the nodes' folders are beside it.
     #[arg(long, value_name = "DIR")]
-    operator: PathBuf,
+    operator: Option<PathBuf>,
     #[command(flatten)]
     new: NewNodes,
-    /// Data that is newer than the snapshot: a stopped node's folder, another snapshot, or a file from `aegis audit
-    /// export`. With this data, revocations and stricter rules from after the snapshot are repeated or listed
-    #[arg(long, value_name = "PATH")]
-    newer: Option<PathBuf>,
-    /// The file with drafts, comments and shared state; by default the one beside the snapshot, if there is one
-    #[arg(long, value_name = "FILE", hide_short_help = true)]
-    drafts: Option<PathBuf>,
+    #[command(flatten)]
+    sources: SourceArgs,
     #[command(flatten)]
     kept: KeptNodes,
     #[command(flatten)]
     own: OwnKeysArgs,
 }
 
-/// The options for nodes whose files are all created anew.
+/// The options for nodes whose files are created anew.
 #[derive(Debug, Default, Args)]
 #[group(conflicts_with = "plan")]
 struct NewNodes {
-    /// The host name or IP address of the nodes; repeat the option for each node if they differ: voting nodes first,
-    /// then witnesses, then standbys
-    #[arg(long = "host", value_name = "HOST", required_unless_present = "plan")]
+    /// The host of each node, if some differ from those in the backup; repeat the option for each
+    ///
+    /// Name the voting nodes first, then witnesses, then standbys.
+    #[arg(long = "host", value_name = "HOST")]
     hosts: Vec<String>,
     /// The number of voting nodes; by default as many as in the snapshot
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=31))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(1..=31), requires = "hosts", hide_short_help = true)]
     nodes: Option<u64>,
     /// The number of witnesses; by default as many as in the snapshot
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(0..=30))]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(0..=30), requires = "hosts", hide_short_help = true)]
     witnesses: Option<u64>,
     /// The number of standbys; by default as many as the backup records, or none with --witnesses
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(0..=30), hide_short_help = true)]
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u64).range(0..=30), requires = "hosts", hide_short_help = true)]
     standbys: Option<u64>,
     /// The zone of each node, in the order of the hosts; by default that of the node whose place it takes
-    #[arg(long = "zone", value_name = "ZONE", hide_short_help = true)]
+    #[arg(
+        long = "zone",
+        value_name = "ZONE",
+        requires = "hosts",
+        hide_short_help = true
+    )]
     zones: Vec<String>,
-    /// The API port of the first node; the others follow as with `aegis init`
-    #[arg(long, value_name = "PORT", default_value_t = 8003)]
-    port: u16,
+    /// The API port of the first node, by default as in the backup; the others follow as with `aegis init`
+    #[arg(long, value_name = "PORT", requires = "hosts", hide_short_help = true)]
+    port: Option<u16>,
     /// A committee seat's private key, saved from its old node; repeat the option for every key that you have
-    #[arg(long = "seat-key", value_name = "FILE", conflicts_with_all = ["through", "node_keys"])]
+    #[arg(long = "seat-key", value_name = "FILE", conflicts_with_all = ["through", "node_keys"], hide_short_help = true)]
     seat_keys: Vec<PathBuf>,
     /// The configuration of an old node, whose settings the new nodes get; by default they get those in the backup
     #[arg(long, value_name = "FILE", hide_short_help = true)]
     settings_from: Vec<PathBuf>,
 }
 
-/// The options for nodes that keep their configuration, their certificates and their keys.
+/// The options for nodes that this machine cannot reach.
 #[derive(Debug, Args)]
 struct KeptNodes {
     /// Create no nodes, but write a plan to this file, from which `aegis snapshot restore` creates the data folder of
     /// each old node on its own machine
-    #[arg(long, value_name = "FILE", conflicts_with = "OwnKeysArgs")]
+    #[arg(
+        long,
+        value_name = "FILE",
+        conflicts_with = "OwnKeysArgs",
+        hide_short_help = true
+    )]
     plan: Option<PathBuf>,
     /// The numbers of the plan's voting nodes; by default the plan has the nodes of the snapshot, or of --newer
     #[arg(
@@ -110,196 +124,89 @@ struct KeptNodes {
     learners: Vec<u64>,
 }
 
-/// The checked files that both kinds of restore need.
-struct Preparation {
-    snapshot: SnapshotSummary,
-    folder: ClusterFolder,
-    genesis: Genesis,
-    old: OldNodes,
-    administrator: Option<SecretKey>,
-    drafts: Option<PathBuf>,
-}
-
-impl Preparation {
-    fn read(args: &RestoreArgs) -> Result<Self, Failure> {
-        let snapshot = snapshot_summary(&args.snapshot)?;
-        let folder = ClusterFolder::around(&args.operator)?;
-        let genesis = folder.read_genesis()?;
-        if genesis.cluster_id() != snapshot.cluster_id {
-            return Err(Failure::say(
-                Exit::Negative,
-                format_args!(
-                    "the snapshot belongs to cluster {}, but {} belongs to cluster {}",
-                    snapshot.cluster_id,
-                    args.operator.display(),
-                    genesis.cluster_id()
-                ),
-            ));
-        }
-
-        let mut old = OldNodes::named(&args.new.settings_from, snapshot.cluster_id)?;
-        old.add_backup(&args.snapshot, &snapshot, args.newer.as_deref())?;
-        let is_same = |id, address: &str| {
-            snapshot
-                .members
-                .iter()
-                .any(|it| it.id == id && it.api_address == address)
-        };
-        let is_recorded = !old.facts.is_empty();
-        old.add_register(&folder.register()?, is_same);
-        if !is_recorded && snapshot.members.len() > 1 && args.kept.plan.is_none() {
-            let warning = "the backup records no zones and no standbys. If some are missing above, restore with --zone and --standbys.";
-            old.warnings.push(warning.to_owned());
-        }
-        Ok(Self {
-            administrator: folder.administrator_key()?,
-            drafts: drafts_to_restore(&args.snapshot, args.drafts.as_deref()),
-            snapshot,
-            folder,
-            genesis,
-            old,
-        })
-    }
-
-    fn input<'a>(
-        &'a self,
-        args: &'a RestoreArgs,
-        members: &'a [SavedMember],
-    ) -> Result<RestoreInput<'a>, Failure> {
-        Ok(RestoreInput {
-            snapshot: &args.snapshot,
-            members,
-            newer: args.newer.as_deref(),
-            drafts: self.drafts.as_deref(),
-            administrator: self.administrator.as_ref(),
-            restores: self.folder.register()?.restores.max(self.old.restores),
-        })
-    }
-}
-
 pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), Failure> {
-    let prepared = Preparation::read(args)?;
+    let of_token = context.global.token_file.as_deref().map(secret::parent);
+    let operator = args.operator.as_deref().or(of_token);
+    let operator = operator
+        .ok_or_else(|| Failure::say(Exit::Usage, "name the folder `operator` with --operator"))?;
+    let folder = ClusterFolder::around(operator)?;
+    let genesis = folder.read_genesis()?;
+    let cluster = genesis.cluster_id();
+    let mut scratch = ScratchFolder::inside(
+        args.kept
+            .plan
+            .as_deref()
+            .map_or(folder.dir(), secret::parent),
+    );
+    let backup = match &args.backup {
+        Some(path) => OpenedBackup::open(&mut context.console, &mut scratch, path)?,
+        None => of_survivor(context, args, (&folder, cluster), &mut scratch)?,
+    };
+    if backup.summary.cluster_id != cluster {
+        let what = format_args!(
+            "the snapshot belongs to cluster {}, but {} belongs to cluster {cluster}",
+            backup.summary.cluster_id,
+            folder.dir().display(),
+        );
+        return Err(Failure::say(Exit::Negative, what));
+    }
+    let old = OldNodes::named(&args.new.settings_from, cluster)?;
+    let mut sources =
+        RestoreSources::new(&mut context.console, scratch, backup, &args.sources, old)?;
+    if !args.sources.only_backup {
+        sources.add_backups(&mut context.console)?;
+    }
     match &args.kept.plan {
-        Some(plan) => planned::run(context, args, &prepared, plan),
-        None => create_nodes(context, args, &prepared),
+        Some(plan) => planned::run(context, &args.kept, (&folder, &genesis), sources, plan),
+        None => cluster::run(context, args, (&folder, &genesis), sources),
     }
 }
 
-fn create_nodes(
+fn of_survivor(
     context: &mut Context<'_>,
     args: &RestoreArgs,
-    prepared: &Preparation,
-) -> Result<(), Failure> {
-    let Preparation {
-        snapshot,
-        folder,
-        genesis,
-        old,
-        ..
-    } = prepared;
-    let mut new = Successors::plan(&args.new, &snapshot.members, &old.facts)?;
-    args.own.await_empty(context, &new.nodes)?;
-    args.own.complete(context, &mut new.nodes)?;
-    let succession = Succession {
-        old,
-        members: &snapshot.members,
-        predecessors: &new.predecessors(),
-        unknown_because: &format!(
-            "{} is missing or has none.\nOlder versions record no settings. Otherwise put all files of the backup beside the snapshot, under their names:\nwithout them, erased texts come back too",
-            settings_file(&args.snapshot).display()
-        ),
+    (folder, cluster): (&ClusterFolder, Digest),
+    scratch: &mut ScratchFolder,
+) -> Result<OpenedBackup, Failure> {
+    let (named, through) = (
+        args.survivor.as_deref().unwrap_or_default(),
+        args.own.through.as_deref(),
+    );
+    let missing = |what: String| {
+        Failure::say(Exit::NotFound, what).advise(
+            "if the node is on another machine, add --through, and give its host to --survivor",
+        )
     };
-    let mut settings = succession.hand_over(folder, &mut new.nodes)?;
-    for id in new.nodes.iter().map(|node| node.id) {
-        let old_ids = || snapshot.members.iter().map(|member| member.id);
-        if old_ids().all(|old| old != id) && old_ids().any(|old| old > id) {
-            settings.warn(format!(
-                "node {id} had been removed, but its certificate is valid for the new node {id}. If its key may have been \
-                 stolen,\nreplace the authority: aegis init --renew-authority"
-            ));
-        }
-    }
-
-    let seats = snapshot.seats.as_deref().unwrap_or(genesis.seats());
-    let RestoredSeats { keys, kept, lost } =
-        seats::assign(seats, &args.new.seat_keys, &mut new.nodes)?;
-    let public: Vec<_> = keys.iter().map(SeatKey::public).collect();
-    let (nodes, members) = (&new.nodes, new.members());
-    let input = prepared.input(args, &members)?;
-
-    folder.add_nodes(nodes, &new.founders(), keys, StoreFolder::LeaveOut)?;
-    let configs: Vec<_> = nodes
-        .iter()
-        .map(|node| folder.node_config(node.id))
-        .collect();
-    let restored =
-        restore(&input, &configs).map_err(|error| match folder.remove_new_nodes(nodes) {
-            Ok(()) => Failure::failed(error),
-            Err(left) => Failure::failed(error).advise(left),
-        })?;
-    folder.remember_restore(nodes, &public, &members, &restored)?;
-    for warning in configs
-        .iter()
-        .filter_map(|config| in_place::record_restore(config, &restored))
-    {
-        settings.warn(warning);
-    }
-    // The report must not get lost, so a failed delivery comes last.
-    let delivered = args.own.deliver_all(folder, nodes);
-
-    if context.wants_json() {
-        context.console.json(&json!({
-            "cluster_id": snapshot.cluster_id,
-            "incarnation": restored.incarnation,
-            "index": restored.index,
-            "configs": configs,
-            "seats": seats.len(),
-            "seat_keys": kept,
-            "new_seat_keys": lost,
-            "ended_again": restored.ended_again,
-            "to_end_again": restored.to_end_again,
-            "repeated_votes": restored.repeated_votes,
-            "cancelled_votes": restored.cancelled_votes,
-            "overdue": restored.overdue,
-            "has_signers": restored.has_signers,
-            "numbers_from": restored.numbers_from,
-            "restores": restored.restores,
-            "drafts": restored.drafts,
-            "nodes": new.places,
-            "settings": settings,
-        }))?;
-    }
-    context.console.line(format_args!(
-        "Restored {} up to index {} as incarnation {}, in {}.\n\
-         Changes that were made after the snapshot are lost. The new nodes refuse the old ones.",
-        genesis.name(),
-        restored.index,
-        restored.incarnation,
-        folder.dir().display()
-    ));
-
-    let console = &mut context.console;
-    console.line(report::ended_text(&restored, args.newer.is_some()));
-    if let Some(seats) = SeatCount::new(seats.len()).filter(|_| !lost.is_empty()) {
-        console.line(seats::lost_seats_text(seats, kept, &lost));
-    }
-    console.line(new.text());
-    settings.show(context);
-    show_start(context, folder, nodes);
-    delivered
-}
-
-/// Returns the members that the newer data shows, or else those of the snapshot.
-fn newest_members(
-    snapshot: &SnapshotSummary,
-    newer: Option<&Path>,
-) -> Result<Vec<SavedMember>, Failure> {
-    let newer = newer.map(members_in).transpose().map_err(Failure::failed)?;
-    Ok(newer.flatten().unwrap_or_else(|| snapshot.members.clone()))
-}
-
-/// Returns the file that the user has named, or else the one beside the snapshot, if there is one.
-fn drafts_to_restore(snapshot: &Path, named: Option<&Path>) -> Option<PathBuf> {
-    let beside = || Some(drafts_file(snapshot)).filter(|file| file.exists());
-    named.map(Path::to_owned).or_else(beside)
+    let site = match (named.parse(), through) {
+        (Ok(id), None) => NodeSite::Local(folder.node(id)),
+        (Ok(id), _) => NodeSite::of(
+            through,
+            folder,
+            id,
+            &folder
+                .hosts_of(id)
+                .map_err(|error| missing(error.to_string()))?[0],
+        )?,
+        (Err(_), Some(_)) => NodeSite::of(through, folder, 0, named)?,
+        (Err(_), None) => return Err(missing(format!("{named} is not the number of a node"))),
+    };
+    let state = site.state(context, false)?;
+    // Data that was moved aside is older, and must not pass for the node's own.
+    let data = state.newest(cluster).filter(|data| {
+        state
+            .node
+            .as_ref()
+            .is_none_or(|node| node.data_dir == data.dir)
+    });
+    let data = data.ok_or_else(|| {
+        let failure = missing(format!(
+            "{} has no readable data of this cluster",
+            site.name()
+        ));
+        state
+            .warnings
+            .iter()
+            .fold(failure, |failure, warning| failure.noting(&plain(warning)))
+    })?;
+    site.fetch(&mut context.console, scratch, data)
 }

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 
+use aegis_answers::cluster::Member;
 use aegis_answers::node::ClusterStatus;
 use aegis_client::readings::PATIENCE;
 use aegis_client::{Answer, Client, ClientError};
-use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_node::folder::{ClusterFolder, NodePlan, Register};
+use aegis_node::folder::{ClusterFolder, NodePlan, split_address};
 use futures::future::join_all;
 
 use crate::connection::cluster_settings::ClusterSettings;
@@ -21,6 +21,22 @@ pub(super) struct RunningCluster {
     pub(super) reaches_leader: bool,
     /// The endpoints at which this cluster has answered, and the token that it has accepted.
     pub(super) access: (Vec<String>, PathBuf),
+    /// The members, as each endpoint knows them.
+    views: Vec<Vec<Member>>,
+}
+
+impl RunningCluster {
+    /// Returns the host that most of the answering nodes name for a member. A dishonest node could name a machine of its own.
+    pub(super) fn host_of(&self, id: u64) -> Option<&str> {
+        let members = self
+            .views
+            .iter()
+            .filter_map(|view| view.iter().find(|it| it.id.0 == id));
+        let hosts = members.filter_map(|it| Some(split_address(&it.api_address)?.0));
+        hosts
+            .clone()
+            .find(|host| 2 * hosts.clone().filter(|it| it == host).count() > self.views.len())
+    }
 }
 
 /// The reason why a running cluster was not found.
@@ -30,22 +46,21 @@ pub(super) enum NotAsked {
     TokenRefused,
 }
 
-/// Asks the nodes at `--endpoint` and at the addresses in the register.
+/// Asks the nodes at `--endpoint`, or else at the addresses in the register, which may be those of a copy.
 pub(super) async fn ask(
     context: &Context<'_>,
     folder: &ClusterFolder,
-    register: &Register,
-    cluster: Digest,
 ) -> Result<Result<RunningCluster, NotAsked>, Failure> {
+    let (register, cluster) = (folder.register()?, folder.read_genesis()?.cluster_id());
     let recorded = register.nodes.iter().filter(|(_, node)| !node.is_gone);
     let recorded = recorded.filter_map(|(id, node)| NodePlan::at(*id, &node.api_address, None));
-    let mut endpoints: BTreeSet<_> = recorded.map(|node| node.endpoint()).collect();
     let named = context
         .global
         .endpoint
         .iter()
         .map(|it| it.trim().to_owned());
-    endpoints.extend(named.filter(|it| !it.is_empty() && it != DEFAULT_ENDPOINT));
+    let named = BTreeSet::from_iter(named.filter(|it| !it.is_empty() && it != DEFAULT_ENDPOINT));
+    let endpoints = &named | &recorded.map(|node| node.endpoint()).collect();
     let mut authorities = context.authority()?.unwrap_or_default();
     authorities.push(b'\n');
     authorities.extend(folder.read_authority()?.into_bytes());
@@ -77,7 +92,21 @@ pub(super) async fn ask(
         if statuses.iter().any(|it| it.as_ref().is_err_and(is_refusal)) {
             reason = NotAsked::TokenRefused;
         }
-        let statuses: Vec<_> = statuses.into_iter().flatten().collect();
+        let mut statuses = Vec::from_iter(
+            endpoints
+                .iter()
+                .zip(statuses)
+                .filter_map(|(endpoint, it)| Some((endpoint, it.ok()?))),
+        );
+        let meant = statuses
+            .iter()
+            .filter(|(endpoint, _)| named.contains(*endpoint));
+        let meant = BTreeSet::from_iter(meant.map(|(_, it)| it.incarnation));
+        statuses.retain(|(_, it)| meant.is_empty() || meant.contains(&it.incarnation));
+        let (endpoints, statuses): (Vec<_>, Vec<_>) = statuses
+            .into_iter()
+            .map(|(endpoint, it)| (endpoint.clone(), it))
+            .unzip();
         if let Some(best) = best(&statuses) {
             let settings = ClusterSettings::ask(&client.preferring(&best.raw.endpoint), best).await;
             let status = best.value.clone();
@@ -86,6 +115,11 @@ pub(super) async fn ask(
                 settings,
                 reaches_leader: statuses.iter().any(|it| it.leader == Some(it.node_id)),
                 access: (endpoints, file.clone()),
+                views: statuses
+                    .iter()
+                    .filter(|it| it.incarnation == best.incarnation)
+                    .map(|it| it.members.clone())
+                    .collect(),
             }));
         }
     }

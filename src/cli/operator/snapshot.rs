@@ -1,9 +1,11 @@
 //! `aegis snapshot`: makes backups, checks them, and restores nodes from them.
 
-mod deletions;
 mod files;
 mod filter;
+mod lists;
+mod one_file;
 mod output;
+mod receiving;
 mod rotation;
 mod save;
 mod source;
@@ -25,12 +27,12 @@ pub(crate) enum SnapshotCommand {
     /// The backup has every write that was acknowledged before the command began. If no node has a leader, the command
     /// fails. With --stale, or if only one endpoint is named, it then warns and saves a node's own state.
     Save(save::SaveArgs),
-    /// Check every byte of a snapshot and show what it contains
+    /// Check every byte of a backup and show what it contains
     Status {
-        /// The snapshot
+        /// The backup or snapshot
         file: PathBuf,
     },
-    /// Create the nodes' data folders from a snapshot (`aegis restore` also creates their other files)
+    /// Create the nodes' data folders from a backup, on machines that `aegis restore` cannot reach
     Restore(in_place::InPlaceArgs),
 }
 
@@ -41,7 +43,9 @@ pub(crate) async fn run(
     match command {
         SnapshotCommand::Save(args) => save::run(context, args).await,
         SnapshotCommand::Status { file } => {
-            let summary = snapshot_summary(file)?;
+            let summary = context
+                .console
+                .counting("checking:", |progress| snapshot_summary(file, progress))?;
             show(context, file, &summary)
         }
         SnapshotCommand::Restore(args) => in_place::run(context, args),
@@ -60,7 +64,18 @@ fn render(file: &Path, summary: &SnapshotSummary) -> String {
         format!("index        {}", summary.index),
         format!("bytes        {}", summary.bytes),
         format!("digest       {}", summary.digest),
+        format!("last write   {}", summary.last_write_at),
     ];
+    lines.extend(summary.backup.map(|head| {
+        let doubt = if head.stale { ", without a leader" } else { "" };
+        format!("saved        {:.0}{doubt}", head.saved_at)
+    }));
+    lines.extend(
+        summary
+            .lacks
+            .iter()
+            .map(|part| format!("LACKS        {}", part.name())),
+    );
     let records = summary.records.iter().filter(|(_, count)| **count > 0);
     lines.extend(records.map(|(kind, count)| format!("  {kind:<18} {count}")));
     let (voters, others): (Vec<_>, _) = summary.members.iter().partition(|member| member.voter);
@@ -99,6 +114,9 @@ mod tests {
                 api_address: String::new(),
             }],
             seats: None,
+            last_write_at: String::new(),
+            backup: None,
+            lacks: Vec::new(),
         };
         let text = render(Path::new("backup"), &summary);
         for shown in [

@@ -12,7 +12,7 @@ use crate::operator::old_nodes::OldNodes;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Default, Serialize)]
 pub(crate) struct TakenSettings {
     /// The nodes or files that the settings come from.
     from: Vec<String>,
@@ -43,7 +43,12 @@ impl Succession<'_> {
             node.settings = known.for_node(self.predecessors.get(&node.id).copied());
         }
         let (token, plain_http) = (folder.admin_token_digest()?, folder.register()?.plain_http);
-        let first = nodes.first().expect("a cluster has a node");
+        let Some(first) = nodes.first() else {
+            return Ok(TakenSettings {
+                warnings: self.old.warnings.clone(),
+                ..TakenSettings::default()
+            });
+        };
         let left_out = known.left_out(|old| {
             let mut successors = nodes.iter();
             let successor = successors.find(|node| self.predecessors.get(&node.id) == Some(&old));
@@ -137,7 +142,9 @@ impl TakenSettings {
         }
         let mut lines = self.lines();
         lines.append(&mut warnings);
-        context.console.line(format_args!("\n{}", lines.join("\n")));
+        if !lines.is_empty() {
+            context.console.line(format_args!("\n{}", lines.join("\n")));
+        }
     }
 
     fn lines(&self) -> Vec<String> {

@@ -321,6 +321,18 @@ impl Console {
         }
     }
 
+    /// Runs a step that reports its bytes, and shows them if it takes long.
+    pub(crate) fn counting<T>(
+        &mut self,
+        label: &str,
+        step: impl FnOnce(&mut dyn FnMut(u64)) -> T,
+    ) -> T {
+        let mut count = self.byte_count(label);
+        let result = step(&mut |bytes| count.at(bytes));
+        count.finish();
+        result
+    }
+
     /// Shows the progress of a download whose length is unknown. A short one shows nothing.
     pub(crate) fn byte_count<'c>(&'c mut self, label: &'c str) -> ByteCount<'c> {
         ByteCount {

@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 use std::fs::File;
-use std::io::{self, BufReader, Read};
+use std::io::{self, BufReader, Read, Write};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -56,12 +56,8 @@ impl Drafting {
         cluster_id: Digest,
     ) -> Result<impl Stream<Item = Result<Vec<u8>, DraftingError>> + Send, DraftingError> {
         self.erase().await?;
-        let list = |objects: &mut Objects| Ok(objects.live().map(|(key, _)| key.clone()).collect());
-        let progress = BackupProgress {
-            keys: self.worker.read(list).await?,
-            piece: [&MAGIC[..], cluster_id.as_bytes()].concat(),
-            hasher: Sha256::new(),
-        };
+        let begin = move |objects: &mut Objects| Ok(BackupProgress::begin(objects, cluster_id));
+        let progress = self.worker.read(begin).await?;
         Ok(stream::try_unfold(Some(progress), move |progress| {
             let worker = Arc::clone(&self.worker);
             async move {
@@ -74,7 +70,32 @@ impl Drafting {
     }
 }
 
+/// Writes a backup of the files of a stopped node.
+pub fn write_folder_backup(
+    dir: PathBuf,
+    cluster_id: Digest,
+    mut to: impl Write,
+) -> Result<(), BackupError> {
+    let mut objects = Objects::open(dir)?;
+    objects.read_unread()?;
+    let mut next = Some(BackupProgress::begin(&objects, cluster_id));
+    while let Some(progress) = next {
+        let (piece, rest) = progress.next_piece(&mut objects)?;
+        to.write_all(&piece)?;
+        next = rest;
+    }
+    Ok(())
+}
+
 impl BackupProgress {
+    fn begin(objects: &Objects, cluster_id: Digest) -> Self {
+        Self {
+            keys: objects.live().map(|(key, _)| key.clone()).collect(),
+            piece: [&MAGIC[..], cluster_id.as_bytes()].concat(),
+            hasher: Sha256::new(),
+        }
+    }
+
     fn next_piece(
         mut self,
         objects: &mut Objects,

@@ -31,7 +31,7 @@ mod tasks;
 mod tests;
 mod worker;
 
-pub use backup::{BackupError, DraftsBackup};
+pub use backup::{BackupError, DraftsBackup, write_folder_backup};
 pub use cluster::{CallFailure, DraftCluster};
 pub use deletions::{BadDeletionLine, DeletionList, merge_deletion_lists};
 pub use error::DraftingError;

@@ -38,7 +38,21 @@ pub enum Person {
     Omitted(&'static str),
 }
 
-/// `aegis restore --newer` treats an operation from after the snapshot in one of these ways.
+/// A restore treats the rows that a table has got after the snapshot in one of these ways.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LaterRows {
+    /// The rows give or limit rights. The restore repeats or names each difference.
+    Compared,
+    /// The restore says how many new rows it loses, with this word for them.
+    Counted(&'static str),
+    ComparedAndCounted(&'static str),
+    /// The restore says in these words that rows have changed.
+    Named(&'static str),
+    /// The rows follow from other tables, or belong to joint keys, which every restore voids.
+    Implied,
+}
+
+/// A restore with newer data treats an operation from after the snapshot in one of these ways.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AfterRestore {
     /// The restore repeats what the operation has taken away, and reports the rest.

@@ -1,6 +1,6 @@
 //! The list of tables. Each row states the table's [duties](crate::duties).
 
-use crate::tables::duties::{Answers, Person, Texts};
+use crate::tables::duties::{Answers, LaterRows, Person, Texts};
 use crate::types::level::Level;
 
 macro_rules! tables {
@@ -9,7 +9,8 @@ macro_rules! tables {
         $table:ident = $id:literal, $name:literal, $level:ident,
         texts: $texts:ident $(($of_texts:expr))?,
         answers: $answers:ident $(($of_answers:expr))?,
-        person: $person:ident $(($of_person:expr))?;
+        person: $person:ident $(($of_person:expr))?,
+        restore: $restore:ident $(($of_restore:expr))?;
     )+) => {
         /// A table. The discriminant is part of the disk and snapshot formats, and is the table's index in
         /// [`Table::ALL`].
@@ -49,6 +50,11 @@ macro_rules! tables {
             pub const fn person(self) -> Person {
                 match self { $(Self::$table => Person::$person $(($of_person))?,)+ }
             }
+
+            #[must_use]
+            pub const fn restore(self) -> LaterRows {
+                match self { $(Self::$table => LaterRows::$restore $(($of_restore))?,)+ }
+            }
         }
     };
 }
@@ -56,209 +62,242 @@ macro_rules! tables {
 // Append new tables, and never change or reuse a number.
 tables! {
     /// The counters, the ledger time and the hash of the last audit entry: one record.
-    Core = 0, "core", One, texts: None, answers: Shown("only digests that cover signatures"), person: None;
+    Core = 0, "core", One, texts: None, answers: Shown("only digests that cover signatures"), person: None, restore: Compared;
     /// Agents by id.
-    Agents = 1, "agents", One, texts: Kept("a name can be changed"), answers: None, person: Exported("agent");
+    Agents = 1, "agents", One, texts: Kept("a name can be changed"), answers: None, person: Exported("agent"),
+        restore: ComparedAndCounted("agents");
     /// Proposals by number.
     Proposals = 2, "proposals", One,
-        texts: ErasedExcept("the values that a change of parameters sets"), answers: OfProposal, person: Exported("proposal");
+        texts: ErasedExcept("the values that a change of parameters sets"), answers: OfProposal, person: Exported("proposal"),
+        restore: Counted("proposals");
     /// The numbers of proposals that are not closed yet; values are empty.
-    Open = 3, "open_proposals", One, texts: None, answers: None, person: None;
+    Open = 3, "open_proposals", One, texts: None, answers: None, person: None, restore: Implied;
     /// The exact bytes of documents, by proposal number.
-    Documents = 4, "documents", One, texts: Erased, answers: None, person: Exported("proposal");
+    Documents = 4, "documents", One, texts: Erased, answers: None, person: Exported("proposal"), restore: Implied;
     /// Electorates that are not shared, by proposal number and, from level 2 on, by part.
-    Electorates = 5, "electorates", One, texts: None, answers: None, person: Omitted("a rule of the group");
+    Electorates = 5, "electorates", One, texts: None, answers: None, person: Omitted("a rule of the group"), restore: Implied;
     /// Intermediate results of open proposals, by proposal number.
-    Tallies = 6, "tallies", One, texts: None, answers: OfProposal, person: Omitted("repeats other tables");
+    Tallies = 6, "tallies", One, texts: None, answers: OfProposal, person: Omitted("repeats other tables"), restore: Implied;
     /// Ballots by proposal number and ballot number.
-    Ballots = 7, "ballots", One, texts: None, answers: OfProposal, person: Exported("vote");
+    Ballots = 7, "ballots", One, texts: None, answers: OfProposal, person: Exported("vote"), restore: Counted("ballots");
     /// The ids of ballots, by voter.
-    VotesByVoter = 8, "ballots_by_voter", One, texts: None, answers: None, person: Exported("vote");
+    VotesByVoter = 8, "ballots_by_voter", One, texts: None, answers: None, person: Exported("vote"), restore: Implied;
     /// Closings by ordinal.
-    Closings = 9, "closings", One, texts: None, answers: OfClosing, person: None;
+    Closings = 9, "closings", One, texts: None, answers: OfClosing, person: None, restore: Counted("decisions");
     /// Audit entries by sequence number.
     Audit = 10, "audit_entries", One,
-        texts: None, answers: Shown("only digests that cover signatures"), person: Exported("audit_entry");
+        texts: None, answers: Shown("only digests that cover signatures"), person: Exported("audit_entry"),
+        restore: Counted("audit entries");
     /// Bearer tokens by id.
-    Tokens = 11, "tokens", One, texts: None, answers: None, person: Exported("token");
+    Tokens = 11, "tokens", One, texts: None, answers: None, person: Exported("token"), restore: ComparedAndCounted("tokens");
     /// Answers to requests with an idempotency key, by principal and key.
     Requests = 12, "requests", One,
         texts: Kept("a refusal can quote a wrong value"), answers: Shown("only the sender gets an answer again"),
-        person: Omitted("a later request deletes an expired row");
+        person: Omitted("a later request deletes an expired row"), restore: Implied;
     /// When requests with an idempotency key expire.
-    RequestExpiry = 13, "request_expiry", One, texts: None, answers: None, person: Omitted("a later request deletes an expired row");
+    RequestExpiry = 13, "request_expiry", One, texts: None, answers: None, person: Omitted("a later request deletes an expired row"),
+        restore: Implied;
     /// Evidence of misbehaviour by agent, proposal, round and kind.
-    Evidence = 14, "evidence", One, texts: None, answers: OfProposal, person: Exported("evidence");
+    Evidence = 14, "evidence", One, texts: None, answers: OfProposal, person: Exported("evidence"),
+        restore: Counted("pieces of evidence");
     /// Events by log index and number.
-    Events = 15, "events", One, texts: Erased, answers: None, person: Omitted("repeats other tables");
+    Events = 15, "events", One, texts: Erased, answers: None, person: Omitted("repeats other tables"), restore: Implied;
     /// The texts of justifications by digest, up to level 3.
     Justifications = 16, "justifications", One,
-        texts: Erased, answers: Shown("found only with a digest from a ballot"), person: Exported("vote");
+        texts: Erased, answers: Shown("found only with a digest from a ballot"), person: Exported("vote"), restore: Implied;
     /// Committees by epoch, except the first, which the genesis document names.
-    Committees = 17, "committees", One, texts: None, answers: None, person: None;
+    Committees = 17, "committees", One, texts: None, answers: None, person: None, restore: Compared;
     /// The exact bytes of certificates, by the closing's number.
-    Certificates = 18, "certificates", One, texts: None, answers: OfClosing, person: None;
+    Certificates = 18, "certificates", One, texts: None, answers: OfClosing, person: None, restore: Counted("certificates");
     /// Closings without a certificate, by number.
-    Uncertified = 19, "uncertified_closings", One, texts: None, answers: OfClosing, person: None;
+    Uncertified = 19, "uncertified_closings", One, texts: None, answers: OfClosing, person: None, restore: Implied;
     /// Roots of complete subtrees of the tree over the audit entries, by level and position.
-    Tree = 20, "audit_subtrees", One, texts: None, answers: Shown("only digests that cover signatures"), person: None;
+    Tree = 20, "audit_subtrees", One, texts: None, answers: Shown("only digests that cover signatures"), person: None,
+        restore: Implied;
     /// Former keys of agents, by thumbprint.
-    RetiredKeys = 21, "retired_keys", One, texts: None, answers: None, person: Exported("agent");
+    RetiredKeys = 21, "retired_keys", One, texts: None, answers: None, person: Exported("agent"), restore: Implied;
     /// The `seq` of the last command that each key has signed, by thumbprint.
-    OrderSeqs = 22, "order_seqs", One, texts: None, answers: None, person: Omitted("repeats other tables");
+    OrderSeqs = 22, "order_seqs", One, texts: None, answers: None, person: Omitted("repeats other tables"), restore: Compared;
     /// Closed rounds of voting, by proposal number and round.
-    Rounds = 23, "rounds", One, texts: None, answers: OfProposal, person: None;
+    Rounds = 23, "rounds", One, texts: None, answers: OfProposal, person: None, restore: Implied;
     /// The omitted ballots because of which a closing was contested, by the closing's number.
-    Omissions = 24, "omitted_ballots", One, texts: None, answers: OfClosing, person: Omitted("repeats other tables");
+    Omissions = 24, "omitted_ballots", One, texts: None, answers: OfClosing, person: Omitted("repeats other tables"),
+        restore: Implied;
     /// Versions of policies, by name and version.
     Policies = 25, "policies", One,
-        texts: Kept("verifiers need the rules"), answers: None, person: Omitted("a rule of the group");
+        texts: Kept("verifiers need the rules"), answers: None, person: Omitted("a rule of the group"), restore: Compared;
     /// The policies that categories use, by category.
-    Categories = 26, "categories", One, texts: None, answers: None, person: None;
+    Categories = 26, "categories", One, texts: None, answers: None, person: None, restore: Compared;
     /// Parameters set by decisions, by name.
-    Parameters = 27, "parameters", One, texts: Kept("a value is in force"), answers: None, person: None;
+    Parameters = 27, "parameters", One, texts: Kept("a value is in force"), answers: None, person: None, restore: Compared;
     /// Modules enabled or disabled by decisions, by name.
-    Modules = 28, "modules", One, texts: None, answers: None, person: None;
+    Modules = 28, "modules", One, texts: None, answers: None, person: None, restore: Compared;
     /// How to undo the changes that decisions have made, by proposal number.
     Undo = 29, "undo", One,
-        texts: Kept("a rollback needs the earlier values"), answers: None, person: Omitted("a rule of the group");
+        texts: Kept("a rollback needs the earlier values"), answers: None, person: Omitted("a rule of the group"),
+        restore: Implied;
     /// Full results of closings with options or departures, by the closing's number: canonical JSON.
-    Results = 30, "results", One, texts: None, answers: OfClosing, person: None;
+    Results = 30, "results", One, texts: None, answers: OfClosing, person: None, restore: Implied;
     /// Delegations by agent number and scope.
-    Delegations = 31, "delegations", One, texts: None, answers: None, person: Exported("delegation");
+    Delegations = 31, "delegations", One, texts: None, answers: None, person: Exported("delegation"),
+        restore: ComparedAndCounted("delegations");
     /// Reputation scores and voting habits, by agent number.
     Conduct = 32, "conduct", One,
-        texts: None, answers: Shown("written after voting has ended"), person: Exported("agent");
+        texts: None, answers: Shown("written after voting has ended"), person: Exported("agent"), restore: Implied;
     /// Administrators' judgements on whether an agent misbehaved, by proposal number and agent.
-    Judgements = 33, "judgements", One, texts: None, answers: None, person: Omitted("only a figure on detection uses it");
+    Judgements = 33, "judgements", One, texts: None, answers: None, person: Omitted("only a figure on detection uses it"),
+        restore: Named("agents were judged: aegis act judge --help");
     /// Appeals by proposal number.
-    Appeals = 34, "appeals", One, texts: Erased, answers: None, person: Exported("appeal");
+    Appeals = 34, "appeals", One, texts: Erased, answers: None, person: Exported("appeal"),
+        restore: Named("appeals were made or decided; their decisions are carried out unless they are repeated: aegis act appeal --help");
     /// Reports on the results of decisions, by proposal number.
-    Effectiveness = 35, "effectiveness", One, texts: Erased, answers: None, person: Exported("report");
+    Effectiveness = 35, "effectiveness", One, texts: Erased, answers: None, person: Exported("report"),
+        restore: Counted("reports");
     /// Arbiters' rulings, by the number of the closing that they caused.
-    Rulings = 36, "rulings", One, texts: Erased, answers: OfClosing, person: Omitted("in the bundle of the decision");
+    Rulings = 36, "rulings", One, texts: Erased, answers: OfClosing, person: Omitted("in the bundle of the decision"),
+        restore: Counted("rulings");
     /// The answers of the voters in a proposal's last round, by proposal number and, from level 2 on, by part.
-    Answers = 37, "answers", One, texts: None, answers: OfProposal, person: Omitted("repeats other tables");
+    Answers = 37, "answers", One, texts: None, answers: OfProposal, person: Omitted("repeats other tables"), restore: Implied;
     /// Spaces by id.
-    Spaces = 38, "spaces", Two, texts: None, answers: None, person: None;
+    Spaces = 38, "spaces", Two, texts: None, answers: None, person: None, restore: ComparedAndCounted("spaces");
     /// The spaces of proposals, by proposal number. Proposals of the space `default` have no record.
-    ProposalSpaces = 39, "spaces_of_proposals", Two, texts: None, answers: None, person: None;
+    ProposalSpaces = 39, "spaces_of_proposals", Two, texts: None, answers: None, person: None, restore: Implied;
     /// The spaces that audit entries concern, by sequence number. Most entries have no record.
-    EntrySpaces = 40, "spaces_of_audit_entries", Two, texts: None, answers: None, person: None;
+    EntrySpaces = 40, "spaces_of_audit_entries", Two, texts: None, answers: None, person: None, restore: Implied;
     /// Summaries of agents, which contain everything that the rules need, by id.
-    AgentSummaries = 41, "agent_summaries", Two, texts: None, answers: None, person: Exported("agent");
+    AgentSummaries = 41, "agent_summaries", Two, texts: None, answers: None, person: Exported("agent"), restore: Implied;
     /// Unfinished updates of voters' conduct after closings, by number.
     Chores = 42, "chores", Two,
-        texts: None, answers: Shown("written after voting has ended"), person: Omitted("repeats other tables");
+        texts: None, answers: Shown("written after voting has ended"), person: Omitted("repeats other tables"),
+        restore: Implied;
     /// The settings of proposals, by proposal number. Most have none.
     ProposalSettings = 43, "settings_of_proposals", Three,
-        texts: None, answers: None, person: Omitted("a rule of the group");
+        texts: None, answers: None, person: Omitted("a rule of the group"), restore: Implied;
     /// The cluster's deciders: one record.
-    Deciders = 44, "deciders", Three, texts: None, answers: None, person: Omitted("a rule of the group");
+    Deciders = 44, "deciders", Three, texts: None, answers: None, person: Omitted("a rule of the group"), restore: Compared;
     /// Rules for approvals, by space, name and version.
-    ApprovalRules = 45, "approval_rules", Three, texts: None, answers: None, person: Omitted("a rule of the group");
+    ApprovalRules = 45, "approval_rules", Three, texts: None, answers: None, person: Omitted("a rule of the group"),
+        restore: Compared;
     /// Emergency overrides of approvals, by the time of their signature and the digest of their statement.
-    Overrides = 46, "overrides", Three, texts: Erased, answers: None, person: Exported("override");
+    Overrides = 46, "overrides", Three, texts: Erased, answers: None, person: Exported("override"),
+        restore: Named("emergency overrides were recorded: aegis act record-override --help");
     /// The numbers of proposals on which only the cluster's deciders vote; values are empty.
-    ClusterProposals = 47, "cluster_proposals", Three, texts: None, answers: None, person: None;
+    ClusterProposals = 47, "cluster_proposals", Three, texts: None, answers: None, person: None, restore: Implied;
     /// What the ledger did automatically with scheduled and recurring proposals, by proposal number.
-    Schedules = 48, "schedules", Three, texts: None, answers: None, person: None;
+    Schedules = 48, "schedules", Three, texts: None, answers: None, person: None, restore: Implied;
     /// Keys of deleted guests that have voted, by thumbprint.
-    GuestKeys = 49, "keys_of_guests", Three, texts: None, answers: None, person: Omitted("the guest was deleted");
+    GuestKeys = 49, "keys_of_guests", Three, texts: None, answers: None, person: Omitted("the guest was deleted"),
+        restore: Implied;
     /// The texts of reasons by proposal and ballot number, from level 4 on.
-    Texts = 50, "texts", Four, texts: Erased, answers: OfProposal, person: Exported("vote");
+    Texts = 50, "texts", Four, texts: Erased, answers: OfProposal, person: Exported("vote"), restore: Implied;
     /// Orders to erase texts, by number.
-    Erasures = 51, "erasures", Four, texts: None, answers: None, person: Exported("erasure");
+    Erasures = 51, "erasures", Four, texts: None, answers: None, person: Exported("erasure"), restore: Compared;
     /// Rules that erase texts automatically, by space and category.
-    Retention = 52, "retention_rules", Four, texts: None, answers: None, person: Omitted("a rule of the group");
+    Retention = 52, "retention_rules", Four, texts: None, answers: None, person: Omitted("a rule of the group"),
+        restore: Compared;
     /// How far reasons were moved from [`Self::Justifications`] to [`Self::Texts`]: one record.
-    MovedReasons = 53, "moved_reasons", Four, texts: None, answers: Shown("no route reads it"), person: None;
+    MovedReasons = 53, "moved_reasons", Four, texts: None, answers: Shown("no route reads it"), person: None, restore: Implied;
     /// Nodes that have removed erased texts from their files, by node number.
-    CleanedNodes = 54, "cleaned_nodes", Four, texts: None, answers: None, person: None;
+    CleanedNodes = 54, "cleaned_nodes", Four, texts: None, answers: None, person: None, restore: Implied;
     /// The committee's joint keys that are being made, ready or in use, by number.
-    JointKeys = 55, "joint_keys", Five, texts: None, answers: None, person: None;
+    JointKeys = 55, "joint_keys", Five, texts: None, answers: None, person: None, restore: Implied;
     /// The number of the last joint key, and the secret votes that wait for one: one record.
-    KeyQueue = 56, "queue_for_joint_keys", Five, texts: None, answers: None, person: None;
+    KeyQueue = 56, "queue_for_joint_keys", Five, texts: None, answers: None, person: None, restore: Implied;
     /// The certificates of the joint keys of secret votes, by proposal number and round.
-    KeyCertificates = 57, "certificates_of_joint_keys", Five, texts: None, answers: None, person: None;
+    KeyCertificates = 57, "certificates_of_joint_keys", Five, texts: None, answers: None, person: None, restore: Implied;
     /// The sums of the encrypted ballots of secret votes, by proposal number.
-    EncryptedSums = 58, "encrypted_sums", Five, texts: None, answers: Shown("encrypted"), person: None;
+    EncryptedSums = 58, "encrypted_sums", Five, texts: None, answers: Shown("encrypted"), person: None, restore: Implied;
     /// The partial decryptions of secret votes, by the number of the closing that sealed the round.
-    PartialDecryptions = 59, "partial_decryptions", Five, texts: None, answers: OfClosing, person: None;
+    PartialDecryptions = 59, "partial_decryptions", Five, texts: None, answers: OfClosing, person: None, restore: Implied;
     /// The spaces that accept only approvals under a rule; values are empty.
-    RuledSpaces = 60, "spaces_that_require_rules", Six, texts: None, answers: None, person: None;
+    RuledSpaces = 60, "spaces_that_require_rules", Six, texts: None, answers: None, person: None, restore: Compared;
     /// The administrators' statements with which committees were founded, by epoch.
-    Foundings = 61, "foundings", Six, texts: None, answers: None, person: None;
+    Foundings = 61, "foundings", Six, texts: None, answers: None, person: None,
+        restore: Named("administrators have appointed a committee; do it again: aegis committee found --help");
     /// The looks of spaces by id, and the look of the cluster under the empty key.
-    Looks = 62, "looks", Six, texts: Kept("a look can be changed"), answers: None, person: None;
+    Looks = 62, "looks", Six, texts: Kept("a look can be changed"), answers: None, person: None,
+        restore: Named("the looks of pages were changed: aegis space look --help");
     /// The files of logos, by id.
-    Logos = 63, "logos", Six, texts: Kept("a logo can be replaced"), answers: None, person: None;
+    Logos = 63, "logos", Six, texts: Kept("a logo can be replaced"), answers: None, person: None, restore: Implied;
     /// The spaces to which host names lead, by host name.
-    HostNames = 64, "host_names", Six, texts: None, answers: None, person: None;
+    HostNames = 64, "host_names", Six, texts: None, answers: None, person: None,
+        restore: Named("host names were changed: aegis space look --help");
     /// The invitations of agents, by id.
-    Invitations = 65, "invitations", Six, texts: None, answers: None, person: Exported("invitation");
+    Invitations = 65, "invitations", Six, texts: None, answers: None, person: Exported("invitation"), restore: Compared;
     /// The sets of tiers, by space.
-    Tiers = 66, "tiers", Six, texts: None, answers: None, person: Omitted("a rule of the group");
+    Tiers = 66, "tiers", Six, texts: None, answers: None, person: Omitted("a rule of the group"), restore: Compared;
     /// The amounts that the windows of tiers add up, by space, set and author.
-    TierWindows = 67, "windows_of_tiers", Six, texts: None, answers: None, person: Omitted("repeats other tables");
+    TierWindows = 67, "windows_of_tiers", Six, texts: None, answers: None, person: Omitted("repeats other tables"),
+        restore: Named("amounts were added up for tiers; their authors can ask for them again without reaching a higher tier");
     /// Signers by space and name.
-    Signers = 68, "signers", Six, texts: None, answers: None, person: Omitted("a rule of the group");
+    Signers = 68, "signers", Six, texts: None, answers: None, person: Omitted("a rule of the group"), restore: Compared;
     /// The state that all signers share: one record.
-    SignersState = 69, "state_of_signers", Six, texts: None, answers: None, person: None;
+    SignersState = 69, "state_of_signers", Six, texts: None, answers: None, person: None, restore: Implied;
     /// The requests that have claimed slots of signers, by signer and slot.
-    SignerSlots = 70, "slots_of_signers", Six, texts: None, answers: None, person: None;
+    SignerSlots = 70, "slots_of_signers", Six, texts: None, answers: None, person: None,
+        restore: Named("signers have used nonces of a Safe, and can sign other transactions with the same nonces");
     /// Unfinished threshold signatures, by proposal number.
-    Signings = 71, "unfinished_signatures", Six, texts: None, answers: None, person: None;
+    Signings = 71, "unfinished_signatures", Six, texts: None, answers: None, person: None, restore: Implied;
     /// Threshold signatures by proposal number.
-    Signatures = 72, "threshold_signatures", Six, texts: None, answers: None, person: None;
+    Signatures = 72, "threshold_signatures", Six, texts: None, answers: None, person: None, restore: Counted("signatures");
     /// The quantum-safe keys that seats have announced: one record.
-    PostQuantumKeys = 73, "post_quantum_keys", Six, texts: None, answers: None, person: None;
+    PostQuantumKeys = 73, "post_quantum_keys", Six, texts: None, answers: None, person: None,
+        restore: Named("quantum-safe checkpoints were started or got new keys: aegis committee keys --post-quantum");
     /// The signed lists of quantum-safe keys, by epoch and number of keys.
-    KeyLists = 74, "key_lists", Six, texts: None, answers: None, person: None;
+    KeyLists = 74, "key_lists", Six, texts: None, answers: None, person: None, restore: Implied;
     /// The electors who have lost the right to vote before they voted, by proposal number, round and id.
-    Departures = 75, "departures", Seven, texts: None, answers: None, person: Omitted("repeats other tables");
+    Departures = 75, "departures", Seven, texts: None, answers: None, person: Omitted("repeats other tables"), restore: Implied;
     /// The number of delegations that a secret vote ignores, by proposal number.
-    IgnoredDelegations = 76, "ignored_delegations", Seven, texts: None, answers: None, person: None;
+    IgnoredDelegations = 76, "ignored_delegations", Seven, texts: None, answers: None, person: None, restore: Implied;
     /// The statements with which authors have signed their proposals, by proposal number.
     AuthorSignatures = 77, "signatures_of_authors", Seven,
-        texts: None, answers: None, person: Omitted("repeats the author of a proposal");
+        texts: None, answers: None, person: Omitted("repeats the author of a proposal"), restore: Implied;
     /// The demands for signed requests and for open votes, by space, demand and name; values are empty.
-    Demands = 78, "demands", Seven, texts: None, answers: None, person: None;
+    Demands = 78, "demands", Seven, texts: None, answers: None, person: None, restore: Compared;
     /// The numbers of proposals whose requests to signers were revoked; values are empty.
-    RevokedRequests = 79, "revoked_requests", Seven, texts: None, answers: None, person: None;
+    RevokedRequests = 79, "revoked_requests", Seven, texts: None, answers: None, person: None, restore: Compared;
     /// The first invalid share of a threshold signature that a seat has signed, by the thumbprint of its key.
-    InvalidShares = 80, "invalid_shares", Seven, texts: None, answers: None, person: None;
+    InvalidShares = 80, "invalid_shares", Seven, texts: None, answers: None, person: None,
+        restore: Named("a seat has signed an invalid share of a threshold signature; give it a new key");
     /// The keys of the rows that belong to each space, by space, table and key; values are empty.
     SpaceIndex = 81, "index_by_space", Seven,
-        texts: None, answers: Shown("only leads to other rows"), person: Omitted("repeats other tables");
+        texts: None, answers: Shown("only leads to other rows"), person: Omitted("repeats other tables"), restore: Implied;
     /// The progress of adding older rows to [`Self::SpaceIndex`]: one record.
-    IndexProgress = 82, "progress_of_index", Seven, texts: None, answers: None, person: Omitted("repeats other tables");
+    IndexProgress = 82, "progress_of_index", Seven, texts: None, answers: None, person: Omitted("repeats other tables"),
+        restore: Implied;
     /// The digests of the parts of large electorates, by proposal number.
-    SharedElectorates = 83, "shared_electorates", Seven, texts: None, answers: None, person: None;
+    SharedElectorates = 83, "shared_electorates", Seven, texts: None, answers: None, person: None, restore: Implied;
     /// The parts of large electorates, by space and digest.
-    ElectorateParts = 84, "parts_of_electorates", Seven, texts: None, answers: None, person: Omitted("a rule of the group");
+    ElectorateParts = 84, "parts_of_electorates", Seven, texts: None, answers: None, person: Omitted("a rule of the group"),
+        restore: Implied;
     /// The reference count of each part of an electorate, by space and digest.
-    PartUses = 85, "uses_of_parts", Seven, texts: None, answers: None, person: None;
+    PartUses = 85, "uses_of_parts", Seven, texts: None, answers: None, person: None, restore: Implied;
     /// The rules that delete old ballots, with the last recorded export, by space.
-    BallotRetention = 86, "retention_of_ballots", Seven, texts: None, answers: None, person: Omitted("a rule of the group");
+    BallotRetention = 86, "retention_of_ballots", Seven, texts: None, answers: None, person: Omitted("a rule of the group"),
+        restore: Compared;
     /// The decisions whose ballots were deleted, by proposal number.
-    DeletedBallots = 87, "deleted_ballots", Seven, texts: None, answers: None, person: None;
+    DeletedBallots = 87, "deleted_ballots", Seven, texts: None, answers: None, person: None, restore: Implied;
     /// The numbers of the orders to delete spaces, by space. Withdrawn orders have no row.
-    SpaceDeletions = 88, "deletions_of_spaces", Seven, texts: None, answers: None, person: None;
+    SpaceDeletions = 88, "deletions_of_spaces", Seven, texts: None, answers: None, person: None, restore: Implied;
     /// The rules for meetings, by space.
-    MeetingRules = 89, "rules_for_meetings", Seven, texts: None, answers: None, person: None;
+    MeetingRules = 89, "rules_for_meetings", Seven, texts: None, answers: None, person: None,
+        restore: Named("members have adopted rules for meetings; the earlier ones apply until they vote again");
     /// Meetings by space, start and id.
     Meetings = 90, "meetings", Seven,
-        texts: Kept("verifiers need the notice"), answers: None, person: Omitted("in the minutes of the meeting");
+        texts: Kept("verifiers need the notice"), answers: None, person: Omitted("in the minutes of the meeting"),
+        restore: Counted("meetings");
     /// The keys in [`Self::Meetings`], by the meeting's id.
-    MeetingKeys = 91, "keys_of_meetings", Seven, texts: None, answers: None, person: None;
+    MeetingKeys = 91, "keys_of_meetings", Seven, texts: None, answers: None, person: None, restore: Implied;
     /// The logs of meetings, by the meeting's key and the entry's number.
     MeetingLog = 92, "logs_of_meetings", Seven,
-        texts: Kept("verifiers need the notice"), answers: None, person: Omitted("in the minutes of the meeting");
+        texts: Kept("verifiers need the notice"), answers: None, person: Omitted("in the minutes of the meeting"),
+        restore: Counted("entries in the logs of meetings");
     /// Attendance and proxies, by the meeting's key and member.
-    Attendance = 93, "attendance", Seven, texts: None, answers: None, person: Omitted("in the minutes of the meeting");
+    Attendance = 93, "attendance", Seven, texts: None, answers: None, person: Omitted("in the minutes of the meeting"),
+        restore: Implied;
     /// Notes, reasons for cancellations and the salts of names, by member, meeting and subject.
-    MinutesTexts = 94, "texts_of_minutes", Seven, texts: Erased, answers: None, person: Omitted("in the minutes of the meeting");
+    MinutesTexts = 94, "texts_of_minutes", Seven, texts: Erased, answers: None, person: Omitted("in the minutes of the meeting"),
+        restore: Implied;
 }
 
 impl Table {

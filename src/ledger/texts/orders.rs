@@ -24,7 +24,7 @@ use crate::types::level::Level;
 use crate::types::principal::{AuthorizedGroup, Principal};
 
 /// How long an order waits before it takes effect, in seconds.
-pub(crate) const ERASURE_DELAY_S: u64 = 7 * 86_400;
+pub const ERASURE_DELAY_S: u64 = 7 * 86_400;
 /// The longest time for which an order can be suspended at once, in seconds.
 const SUSPENSION_MAX_S: u64 = 366 * 86_400;
 

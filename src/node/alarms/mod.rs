@@ -2,6 +2,7 @@
 
 mod config_changed;
 mod links;
+mod old_data;
 mod raised;
 mod set_back;
 mod signing;
@@ -13,6 +14,7 @@ use std::time::Duration;
 
 use aegis_answers::RemedyCommand;
 use aegis_answers::node::Alarm;
+use aegis_config::Config;
 use aegis_drafting::Drafting;
 use aegis_ledger::{Genesis, LedgerTime, query};
 use aegis_raft::{Clock as _, RaftNode, SystemClock};
@@ -46,7 +48,8 @@ pub(super) struct NodeAlarms {
     drafting: Arc<Drafting>,
     reports: Arc<PeerReports>,
     set_back: SetBackNodes,
-    config: ConfigChanges,
+    config: Arc<Config>,
+    config_changes: ConfigChanges,
     raised: Mutex<RaisedAlarms>,
 }
 
@@ -66,7 +69,8 @@ impl NodeAlarms {
             drafting: Arc::clone(&replica.drafting),
             set_back: SetBackNodes::new(setup, replica, Arc::clone(&reports)),
             reports,
-            config: ConfigChanges::new(Arc::clone(&setup.config)),
+            config: Arc::clone(&setup.config),
+            config_changes: ConfigChanges::new(Arc::clone(&setup.config)),
             raised: Mutex::default(),
         }
     }
@@ -102,8 +106,18 @@ impl NodeAlarms {
         alarms.extend(undecrypted::alarm(&view, &self.genesis, now).ok().flatten());
         alarms.extend(signing::alarms(&view, &self.genesis).unwrap_or_default());
         alarms.extend(self.api_certificate.alarm(self.raft.id().get()));
+        let own = self
+            .raft
+            .members()
+            .into_iter()
+            .find(|member| member.id == self.raft.id());
+        alarms.extend(own.and_then(|own| {
+            self.api_certificate
+                .name_alarm(own.id.get(), &own.node.api_addr)
+        }));
         alarms.extend(self.distrusted_nodes());
-        alarms.extend(self.config.alarm());
+        alarms.extend(self.config_changes.alarm());
+        alarms.extend(old_data::alarms(&self.config));
         self.raised
             .lock()
             .unwrap_or_else(PoisonError::into_inner)

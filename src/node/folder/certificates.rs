@@ -17,7 +17,7 @@ pub(super) const FILES: [(SeenBy, &str, &str); 2] = [
     (SeenBy::Clients, "api.pem", "api-key.pem"),
 ];
 
-impl NodeFolderInput<'_> {
+impl NodeFolderInput {
     /// Creates a node's TLS certificates, and their keys unless the node has its `own`.
     pub(super) fn certify(
         &self,
@@ -76,16 +76,14 @@ impl ClusterFolder {
         Ok(self.authority())
     }
 
-    /// Returns these hosts, or by default the last ones of the node.
-    pub fn hosts_of(&self, id: u64, hosts: &[String]) -> FolderResult<Vec<String>> {
-        match (hosts, self.register()?.nodes.remove(&id)) {
-            ([], None) => Err(FolderError::UnknownHost {
-                dir: self.dir().to_owned(),
-                node: id,
-            }),
-            ([], Some(node)) => Ok([vec![node.host().to_owned()], node.other_hosts].concat()),
-            (hosts, _) => Ok(hosts.to_vec()),
-        }
+    /// Returns the hosts in the last certificates of a node, beginning with that of its addresses.
+    pub fn hosts_of(&self, id: u64) -> FolderResult<Vec<String>> {
+        let unknown = || FolderError::UnknownHost {
+            dir: self.dir().to_owned(),
+            node: id,
+        };
+        let node = self.register()?.nodes.remove(&id).ok_or_else(unknown)?;
+        Ok([vec![node.host().to_owned()], node.other_hosts].concat())
     }
 
     /// Creates new certificates for a node, in a separate folder, and new keys unless it has its `own`. Any `names` replace

@@ -2,8 +2,8 @@
 //!
 //! Those files are useless without the keys. So a copy of them cannot give an empty disk an old identity.
 
-use std::fs::{self, File, TryLockError};
-use std::io::{ErrorKind, Read};
+use std::fs::{self, File};
+use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
@@ -14,11 +14,14 @@ use aegis_peers::{Credentials, ca};
 use anyhow::{Context as _, Result, bail, ensure};
 
 use super::certificates::FILES;
-use super::{AUTHORITY, GENESIS, INCARNATION, LAST_RESTORE, NodeKeys, SEAT_KEY, archive, entries};
+use super::data::{ConfiguredNode, ReplacedData, read_number};
+use super::state::FolderState;
+use super::{
+    ABANDONED, AUTHORITY, CONFIG, GENESIS, INCARNATION, LAST_RESTORE, NodeKeys, SEAT_KEY, STORE,
+    archive, entries,
+};
 use crate::api_certificate;
 
-const CONFIG: &str = "node.toml";
-const STORE: &str = "store";
 /// Files arrive in the first folder. It is renamed to the second once they are checked, and they leave that one by one.
 const INCOMING: &str = "incoming";
 const CHECKED: &str = "checked";
@@ -73,6 +76,19 @@ impl NodeFolder {
         }
         self.install()?;
         checked
+    }
+
+    pub fn state(&self) -> Result<FolderState> {
+        let _lock = self.lock()?;
+        self.install()?;
+        FolderState::read(&self.0, ConfiguredNode::load)
+    }
+
+    /// Takes a restored data folder from a tar stream, in place of the stopped node's data.
+    pub fn take_data(&self, from: impl Read) -> Result<ReplacedData> {
+        let _lock = self.lock()?;
+        ConfiguredNode::load(&self.0.join(CONFIG))?
+            .replace_data(|incoming| archive::unpack(from, incoming))
     }
 
     /// Moves the checked files into place, also after an interruption.
@@ -144,32 +160,54 @@ impl NodeFolder {
 
     /// If the node belongs to this incarnation, moves its files but the seat's key into a folder, and returns that.
     pub fn abandon(&self, incarnation: u64) -> Result<Option<PathBuf>> {
-        let (_lock, done) = (
-            self.lock()?,
-            self.0.join(format!("abandoned-{incarnation}")),
+        let _lock = self.lock()?;
+        // The data folder knows the incarnation too, but may be too damaged to open.
+        let is_meant = read_number(&self.0.join(INCARNATION))? == incarnation;
+        self.move_aside(&incarnation.to_string(), is_meant, None)
+    }
+
+    /// If this is node `id`, moves all its files into a folder, and returns that.
+    pub fn retire(&self, id: u64) -> Result<Option<PathBuf>> {
+        let _lock = self.lock()?;
+        let is_meant = member(&self.0)?.is_some_and(|(_, own)| own == id);
+        self.move_aside(&format!("node-{id}"), is_meant, Some(SEAT_KEY))
+    }
+
+    /// Also finishes a move with this label that was interrupted.
+    fn move_aside(
+        &self,
+        label: &str,
+        is_meant: bool,
+        further: Option<&str>,
+    ) -> Result<Option<PathBuf>> {
+        let done = self.0.join(format!("{ABANDONED}{label}"));
+        let (begun, store, config) = (
+            done.with_extension("part"),
+            self.0.join(STORE),
+            self.0.join(CONFIG),
         );
-        let (begun, store) = (done.with_extension("part"), self.0.join(STORE));
         if !begun.try_exists()? {
-            if !self.0.join(CONFIG).try_exists()? || self.incarnation()? != incarnation {
+            if !is_meant || !config.try_exists()? {
                 return Ok(None);
             }
             ensure!(
-                store.is_dir(),
+                store.is_dir()
+                    || Config::load(&config)?.storage.dir == std::path::absolute(&store)?,
                 "the node's data is not in {}; move its files away yourself",
                 store.display()
             );
-            let is_running = File::open(store.join("lock"))
-                .is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)));
-            ensure!(!is_running, "a node still runs in {}", self.0.display());
+            ensure!(
+                !aegis_storage::is_in_use(&store),
+                "a node still runs in {}",
+                self.0.display()
+            );
             secret::create_folder(&begun)?;
         }
         let certificates = FILES
             .into_iter()
             .flat_map(|(_, certificate, key)| [certificate, key]);
-        for name in [CONFIG, STORE, GENESIS, AUTHORITY, INCARNATION, LAST_RESTORE]
-            .into_iter()
-            .chain(certificates)
-        {
+        let names = [CONFIG, STORE, GENESIS, AUTHORITY, INCARNATION, LAST_RESTORE];
+        for name in names.into_iter().chain(certificates).chain(further) {
             if self.0.join(name).try_exists()? {
                 fs::rename(self.0.join(name), begun.join(name))?;
             }
@@ -177,14 +215,6 @@ impl NodeFolder {
         fs::rename(&begun, &done).with_context(|| format!("cannot create {}", done.display()))?;
         secret::sync_parent(&done)?;
         Ok(Some(done))
-    }
-
-    /// The data folder knows it too, but may be too damaged to open.
-    fn incarnation(&self) -> Result<u64> {
-        match fs::read_to_string(self.0.join(INCARNATION)) {
-            Err(error) if error.kind() == ErrorKind::NotFound => Ok(0),
-            text => text?.trim().parse().context(INCARNATION),
-        }
     }
 }
 

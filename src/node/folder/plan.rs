@@ -119,6 +119,9 @@ pub struct NodePlan {
     pub names: Vec<String>,
     /// The keys that the node has made itself.
     pub own_keys: Option<NodeKeys>,
+    /// The key of a seat that the node's machine has.
+    pub own_seat_key: Option<Jwk>,
+    pub replaces: Option<u64>,
 }
 
 impl NodePlan {
@@ -135,14 +138,16 @@ impl NodePlan {
             settings: Settings::new(),
             names: Vec::new(),
             own_keys: None,
+            own_seat_key: None,
+            replaces: None,
         }
     }
 
     /// Gives the node a seat, with its own key or else a new one.
     pub fn take_seat(&mut self, name: String) -> FolderResult<SeatKey> {
         self.seating = NodeSeating::One;
-        Ok(match &self.own_keys {
-            Some(own) => SeatKey::held(self.id, name, own.seat_key),
+        Ok(match self.own_seat_key {
+            Some(own) => SeatKey::held(self.id, name, own),
             None => SeatKey::of(
                 self.id,
                 name,

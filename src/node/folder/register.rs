@@ -71,6 +71,9 @@ pub struct RecordedNode {
     /// The job for which the node was created, unless it was meant to vote.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub job_without_vote: Option<NodeJob>,
+    /// The node that it was created to replace.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub replaces: Option<u64>,
     /// True if a restore has left the node out. Its number stays taken, but not its addresses.
     #[serde(default, skip_serializing_if = "Not::not")]
     pub is_gone: bool,

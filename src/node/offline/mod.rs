@@ -1,5 +1,7 @@
 //! The commands that need a node's code, but no running node.
 
+mod backup_file;
+mod counted;
 mod lists;
 mod members;
 mod packing;
@@ -7,12 +9,18 @@ pub(crate) mod random;
 mod restore;
 mod snapshot_status;
 mod start_check;
+mod stopped;
 
 pub use aegis_drafting::merge_deletion_lists;
+pub use aegis_raft::restores_before;
+pub use backup_file::{BackupHead, BackupPart, BackupReader, BackupWriter};
+pub use counted::{ByteProgress, CountedBytes};
 pub use lists::{deleted_drafts, erased_texts};
 pub use members::SavedMember;
-pub use restore::{
-    PlannedFiles, RestoreInput, RestoreResult, follow_plan, members_in, restore, write_plan,
+pub use restore::{NewerSource, RestoreInput, RestorePlan, RestoreResult, RestoredFiles};
+pub use snapshot_status::{
+    DataPosition, SnapshotStatusError, SnapshotSummary, position_of, snapshot_summary,
+    starts_like_backup,
 };
-pub use snapshot_status::{SnapshotStatusError, SnapshotSummary, snapshot_summary};
 pub use start_check::{StartOutlook, check_files, outlook};
+pub use stopped::{StoredData, back_up_folder, store_folder};

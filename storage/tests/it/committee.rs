@@ -303,7 +303,7 @@ fn snapshots_neither_contain_nor_replace_committee_records() {
     };
     let applied = with.header.applied;
     restore(
-        &path,
+        std::fs::File::open(&path).unwrap(),
         &restored.path(),
         &identity,
         &applied,

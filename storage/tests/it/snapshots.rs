@@ -585,7 +585,15 @@ fn a_restored_folder_continues_after_the_snapshot() {
     let folder = DataFolder::without_store(tempfile::tempdir().unwrap());
     let dir = folder.path();
     assert_eq!(
-        restore(&path, &dir, &restored(), &beginning(), b"purged", unchanged).unwrap(),
+        restore(
+            std::fs::File::open(&path).unwrap(),
+            &dir,
+            &restored(),
+            &beginning(),
+            b"purged",
+            unchanged
+        )
+        .unwrap(),
         info
     );
 
@@ -601,7 +609,14 @@ fn a_restored_folder_continues_after_the_snapshot() {
     drop(store);
     assert_eq!(read_all(&folder.open()), records(1_001..1_002));
 
-    let again = restore(&path, &dir, &restored(), &beginning(), b"purged", unchanged);
+    let again = restore(
+        std::fs::File::open(&path).unwrap(),
+        &dir,
+        &restored(),
+        &beginning(),
+        b"purged",
+        unchanged,
+    );
     assert!(
         matches!(
             again,
@@ -618,16 +633,41 @@ fn a_folder_does_not_open_after_a_failed_restore() {
     flip(&path, bytes.len() - 1);
     let folder = DataFolder::without_store(tempfile::tempdir().unwrap());
     let dir = folder.path();
-    let outcome = restore(&path, &dir, &restored(), &beginning(), b"", unchanged);
+    let outcome = restore(
+        std::fs::File::open(&path).unwrap(),
+        &dir,
+        &restored(),
+        &beginning(),
+        b"",
+        unchanged,
+    );
     assert!(matches!(outcome, Err(RestoreError::Bad(_))), "{outcome:?}");
     assert!(matches!(
         folder.try_open(),
         Err(OpenError::Incomplete { .. })
     ));
     flip(&path, bytes.len() - 1);
-    assert!(restore(&path, &dir, &restored(), &beginning(), b"", unchanged).is_err());
+    assert!(
+        restore(
+            std::fs::File::open(&path).unwrap(),
+            &dir,
+            &restored(),
+            &beginning(),
+            b"",
+            unchanged
+        )
+        .is_err()
+    );
     fs::remove_dir_all(&dir).unwrap();
-    restore(&path, &dir, &restored(), &beginning(), b"", unchanged).unwrap();
+    restore(
+        std::fs::File::open(&path).unwrap(),
+        &dir,
+        &restored(),
+        &beginning(),
+        b"",
+        unchanged,
+    )
+    .unwrap();
 }
 
 #[test]
@@ -635,7 +675,14 @@ fn a_restore_needs_a_later_incarnation() {
     let (source_folder, source) = folder_with_state();
     let (path, _, _) = saved(&source_folder, &source);
     let dir = source_folder.beside("restored");
-    let outcome = restore(&path, &dir, &identity(), &beginning(), b"", unchanged);
+    let outcome = restore(
+        std::fs::File::open(&path).unwrap(),
+        &dir,
+        &identity(),
+        &beginning(),
+        b"",
+        unchanged,
+    );
     assert!(matches!(
         outcome,
         Err(RestoreError::Incarnation { found: 0, given: 0 })
@@ -644,7 +691,14 @@ fn a_restore_needs_a_later_incarnation() {
         cluster_id: Digest::of("other"),
         ..restored()
     };
-    let outcome = restore(&path, &dir, &other, &beginning(), b"", unchanged);
+    let outcome = restore(
+        std::fs::File::open(&path).unwrap(),
+        &dir,
+        &other,
+        &beginning(),
+        b"",
+        unchanged,
+    );
     assert!(matches!(outcome, Err(RestoreError::OtherCluster { .. })));
     assert!(!dir.exists(), "a refused restore created the folder");
 }

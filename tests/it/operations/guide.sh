@@ -205,8 +205,8 @@ follow() {
         run "$line --accept-founding founding.json --accept-founding founding-2.json"
         ;;
     *' --watch') timeout 2 $line || [ $? = 124 ] ;;
-    # disasters.sh runs these on separate hosts.
-    *' --replaces '* | *' --plan '*) ;;
+    # remedies.rs runs this.
+    *' --replaces '*) ;;
     'aegis init --dir /secure/cluster --add-node --standby'*)
         run "$line"
         move_and_start

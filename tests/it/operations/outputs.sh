@@ -149,6 +149,13 @@ shows restore backup --operator c/operator --host "$HOST"
 rm -r c/node-1/store
 shows snapshot restore backup --to c/node-1/node.toml
 test -d c/node-1/store
+delivers folder state --dir c/node-1
+delivers_text folder backup 2000000000000 --dir c/node-1
+cp -r c/node-1 earlier
+aegis restore c/node-1
+tar -C c/node-1/store --exclude 'replaced-*' -cf data.tar .
+shows folder take-data --dir earlier <data.tar
+shows folder retire 1 --dir earlier
 unset AEGIS_ENDPOINT AEGIS_TOKEN_FILE
 
 has_started() { [ -s out ] || curl -sS "$(cat aegis-dev-*/registrar/address)"; }

@@ -46,7 +46,7 @@ macro_rules! pasted_by {
 }
 
 pasted_by! {
-    a_lost_node_is_replaced: ExamineNode, AddSuccessor, Replace, RestoreHelp;
+    a_lost_node_is_replaced: ExamineNode, AddSuccessor, Replace, RestoreSurvivor, RemoveFolder, RenewFor;
     a_standby_is_added_and_removed: AddNode, RemoveNode;
     a_lost_witness_is_replaced: AddSuccessor, Replace;
     a_committee_without_a_quorum_is_replaced: Found;
@@ -251,13 +251,52 @@ async fn a_lost_node_is_replaced(shell: &mut Shell) {
     cluster.kill(2);
     cluster.kill(4);
     let leaderless = finding(&cluster, "no_leader").await;
-    assert!(
-        shell
-            .paste(&cluster, &leaderless, RemedyCommand::RestoreHelp)
-            .contains("--operator")
-    );
     let examined = examine_node(&cluster, 1, &[]);
     assert_eq!(examined.status.code(), Some(5), "{examined:?}");
+    cluster.kill(1);
+    shell.paste(
+        &cluster,
+        &leaderless,
+        RemedyCommand::RestoreSurvivor { id: 1 },
+    );
+    for id in [1, 2] {
+        cluster.start_node(id);
+    }
+    for id in [1, 2] {
+        let folder = cluster.node_dir(id).join("store/replaced-1");
+        let path = folder.to_str().unwrap();
+        shell.paste(
+            &cluster,
+            &advised(&cluster, path).await,
+            RemedyCommand::RemoveFolder { path },
+        );
+    }
+    is_gone(&cluster, "old_data").await;
+
+    let renewed = cluster.data().join("renewed-2");
+    let install = || {
+        for name in ["api.pem", "api-key.pem"] {
+            fs::copy(renewed.join(name), cluster.node_dir(2).join(name)).unwrap();
+        }
+        fs::remove_dir_all(&renewed).unwrap();
+    };
+    cluster.cli_ok(&[
+        "init",
+        "--dir",
+        cluster.data().to_str().unwrap(),
+        "--renew",
+        "2",
+        "--host",
+        "other.example",
+    ]);
+    install();
+    let (misnamed, host) = (
+        finding(&cluster, "certificate_name").await,
+        &cluster.ip(2).to_string(),
+    );
+    shell.paste(&cluster, &misnamed, RemedyCommand::RenewFor { id: 2, host });
+    install();
+    is_gone(&cluster, "certificate_name").await;
 }
 
 async fn a_standby_is_added_and_removed(shell: &mut Shell) {
@@ -452,17 +491,10 @@ async fn a_forked_history_is_restored_with_its_certificate(shell: &mut Shell) {
     });
     assert_eq!(digests[0], digests[1]);
     cluster.kill_all();
-    for id in cluster.ids() {
-        let folder = cluster.node_dir(id);
-        fs::rename(folder.join("store"), folder.join("forked")).unwrap();
-    }
     shell.paste(
         &cluster,
         &forked,
-        RemedyCommand::RestoreOwnState {
-            from: 2,
-            nodes: &[1, 2, 3, 4],
-        },
+        RemedyCommand::RestoreOwnState { from: 2 },
     );
     cluster.start_all();
     cluster.ready().await;

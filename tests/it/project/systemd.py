@@ -133,7 +133,7 @@ def check() -> None:
         f"LoadCredential=ca.pem:{secrets}/ca.pem\nEnvironment=AEGIS_ENDPOINT={endpoint}\n"
     ))
     run("systemctl", "start", "aegis-backup.service")
-    [backup] = Path("/var/lib/aegis-backup").glob("*.snapshot")
+    [backup] = Path("/var/lib/aegis-backup").glob("*.aegis")
     print(run("aegis", "snapshot", "status", backup))
 
     key = (cluster / "operator/registrar.pem").read_text()

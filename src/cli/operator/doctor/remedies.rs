@@ -79,22 +79,17 @@ impl OperatorShell {
 
     pub(crate) fn command(&self, line: &str) -> String {
         let dir = self.dir.as_deref().unwrap_or(RemedyCommand::DIR);
-        if line.starts_with("aegis snapshot restore ") {
-            return line.replace(&format!(" {}/", RemedyCommand::DIR), &format!(" {dir}/"));
-        }
         if let Some(rest) = line.strip_prefix("aegis init ") {
             // The alarms of older nodes name no folder.
             let unknown = format!("--dir {} ", RemedyCommand::DIR);
             let rest = rest.strip_prefix(&unknown).unwrap_or(rest);
             return format!("aegis init --dir {dir} {rest}");
         }
-        let local =
-            [RemedyCommand::ExamineNode, RemedyCommand::RestoreHelp].map(|command| command.line());
         let missing = self
             .options
             .iter()
             .filter(|(option, _)| !line.contains(option));
-        match line.starts_with("aegis ") && !local.iter().any(|local| local == line) {
+        match line.starts_with("aegis ") && line != RemedyCommand::ExamineNode.line() {
             true => missing.fold(line.to_owned(), |line, (option, value)| {
                 format!("{line} {option} {value}")
             }),

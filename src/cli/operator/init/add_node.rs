@@ -13,12 +13,12 @@ use aegis_node::folder::{
 use aegis_node::offline::SavedMember;
 use serde_json::json;
 
-use super::running::{self, NotAsked, RunningCluster};
-use super::{InitArgs, find, no_ports, start_command};
+use super::{InitArgs, find, first_port, no_ports, start_command};
 use crate::connection::context::Context;
 use crate::operator::cluster::{self, ClusterCommand};
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::replace::ReplaceArgs;
+use crate::operator::running::{self, NotAsked, RunningCluster};
 use crate::operator::taken_settings::{Succession, TakenSettings};
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
@@ -29,12 +29,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     let folder = find(&args.dir)?;
     let (register, genesis) = (folder.register()?, folder.read_genesis()?);
     let mut old = OldNodes::named(&args.settings_from, genesis.cluster_id())?;
-    let running = block_on(running::ask(
-        context,
-        &folder,
-        &register,
-        genesis.cluster_id(),
-    ))?;
+    let running = block_on(running::ask(context, &folder))?;
     if let Ok(running) = &running {
         old.add_cluster(&running.settings);
     }
@@ -54,7 +49,7 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     old.add_register(&register, |id, address| {
         nodes.member(id).is_none_or(|it| it.api_address == address)
     });
-    node.job = nodes.job(args, &old);
+    (node.job, node.replaces) = (nodes.job(args, &old), args.replaces);
     node.zone = args
         .zones
         .first()
@@ -72,7 +67,13 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     let known = status.map_or(register.incarnation, |status| status.incarnation);
     let incarnation = args.incarnation.unwrap_or(known);
     let new = std::slice::from_ref(&node);
-    let cluster_id = folder.add_nodes(new, &[], keys, StoreFolder::Make { incarnation })?;
+    let cluster_id = folder.add_nodes(
+        folder.dir(),
+        new,
+        &[],
+        keys,
+        StoreFolder::Make { incarnation },
+    )?;
     folder.update_register(new, &public, |register| {
         if let Ok(running) = &running {
             register.incarnation = running.status.incarnation;
@@ -98,7 +99,8 @@ pub(super) fn run(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Fail
     let joined = running.as_ref().ok().filter(|_| args.own.through.is_some());
     if joined.is_none() {
         context.console.line(format_args!(
-            "Created the files of node {id} in {}.",
+            "Created the files of node {id} at {} in {}.",
+            plain(&node.api_address()),
             folder.node(id).display()
         ));
     }
@@ -383,7 +385,10 @@ impl<'a> KnownNodes<'a> {
     fn place(&self, id: u64, args: &InitArgs) -> Result<(NodePlan, Vec<(u64, String)>), Failure> {
         let Some(replaced) = args.replaces else {
             let host = args.hosts().swap_remove(0);
-            return first_free(id, &host, args.port, &self.taken(true));
+            let port = args
+                .port
+                .unwrap_or_else(|| first_port(self.taken(self.members.is_empty()).keys()));
+            return first_free(id, &host, port, &self.taken(true));
         };
         let place = match (self.member(replaced), self.register.nodes.get(&replaced)) {
             (Some(it), _) => NodePlan::at(id, &it.api_address, Some(&it.peer_address)),

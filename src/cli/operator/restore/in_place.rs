@@ -1,21 +1,22 @@
 //! `aegis snapshot restore`: creates the data folders of nodes that still have their other files.
 
 use std::collections::BTreeSet;
-use std::fs;
-use std::io::ErrorKind;
 use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
+use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_node::folder::{ClusterFolder, INCARNATION, LAST_RESTORE};
-use aegis_node::offline::{
-    PlannedFiles, RestoreInput, RestoreResult, SavedMember, SnapshotSummary, follow_plan, restore,
-    snapshot_summary,
-};
+use aegis_node::folder::{ClusterFolder, ConfiguredNode};
+use aegis_node::offline::{RestorePlan, SavedMember};
+use anyhow::ensure;
 use clap::Args;
 use serde_json::json;
 
-use super::{drafts_to_restore, newest_members, report};
+use super::backup::OpenedBackup;
+use super::report;
+use super::scratch::ScratchFolder;
+use super::site::PlannedData;
+use super::sources::{RestoreSources, SourceArgs};
 use crate::connection::context::Context;
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::failure::{Exit, Failure};
@@ -30,36 +31,47 @@ pub(crate) struct InPlaceArgs {
     /// The file from `aegis restore --plan`, with which each node can be restored on its own machine
     #[arg(long, value_name = "FILE", conflicts_with = "newer")]
     plan: Option<PathBuf>,
-    /// Data that is newer than the snapshot, as for `aegis restore`
-    #[arg(long, value_name = "PATH")]
-    newer: Option<PathBuf>,
-    /// The file with drafts, comments and shared state; by default the one beside the snapshot, if there is one
-    #[arg(long, value_name = "FILE", hide_short_help = true)]
-    drafts: Option<PathBuf>,
+    #[command(flatten)]
+    sources: SourceArgs,
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), Failure> {
-    let snapshot = snapshot_summary(&args.file)?;
-    let configs = args
+    let mut scratch = ScratchFolder::inside(secret::parent(&args.to[0]));
+    let backup = OpenedBackup::open(&mut context.console, &mut scratch, &args.file)?;
+    let nodes = args
         .to
         .iter()
-        .map(|path| Config::load(path).map_err(Failure::failed));
-    let configs = configs.collect::<Result<Vec<_>, _>>()?;
-    let mut old = OldNodes::default();
-    old.add_backup(&args.file, &snapshot, args.newer.as_deref())?;
-    let mut warnings = weaker_settings(&old, &args.to, &configs);
-    warnings.append(&mut old.warnings);
-    let restored = match &args.plan {
-        Some(plan) => follow(args, &snapshot, plan, &mut warnings)?,
-        None => restore_all(
-            context,
-            args,
-            &snapshot,
-            &configs,
-            old.restores,
-            &mut warnings,
-        )?,
+        .map(|file| empty_node(file, backup.summary.cluster_id));
+    let nodes = nodes
+        .collect::<Result<Vec<_>, _>>()
+        .map_err(Failure::failed)?;
+    let mut sources = RestoreSources::new(
+        &mut context.console,
+        scratch,
+        backup,
+        &args.sources,
+        OldNodes::default(),
+    )?;
+    let plan = match &args.plan {
+        Some(file) => read_plan(file, &nodes).map_err(Failure::failed)?,
+        None => make_plan(context, args, &nodes, &mut sources)?,
     };
+    let mut warnings = [
+        weaker_settings(&sources.old, &nodes),
+        sources.old.warnings.clone(),
+    ]
+    .concat();
+    let (data, mut restored) = (
+        PlannedData {
+            plan: &plan,
+            files: sources.files(),
+        },
+        plan.result.clone(),
+    );
+    for node in nodes {
+        warnings.extend(data.install(&mut context.console, &node)?.warning);
+        restored.folders.push(node.config.storage.dir);
+    }
     for warning in &warnings {
         context.console.note(format_args!("WARNING: {warning}"));
     }
@@ -81,10 +93,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), F
             "\nRestore the other nodes with the same plan. Delete it here, and start the node:",
         );
     } else {
-        console.line(format_args!(
-            "\n{}",
-            report::ended_text(&restored, args.newer.is_some())
-        ));
+        console.line(format_args!("\n{}", report::ended_text(&restored)));
         console.line("\nThe restored nodes refuse the old ones. Start them:");
     }
     for config in &args.to {
@@ -93,59 +102,72 @@ pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), F
     Ok(())
 }
 
-fn weaker_settings(old: &OldNodes, paths: &[PathBuf], configs: &[Config]) -> Vec<String> {
-    let lacking = paths.iter().zip(configs).flat_map(|(path, config)| {
+fn weaker_settings(old: &OldNodes, nodes: &[ConfiguredNode]) -> Vec<String> {
+    let lacking = nodes.iter().flat_map(|ConfiguredNode { config, file }| {
         let lacking = old.settings.lacking_in(config).into_iter();
         lacking.map(|(key, value)| {
             format!(
                 "the cluster had `{key} = {value}`, but {} lacks it",
-                path.display()
+                file.display()
             )
         })
     });
     lacking.collect()
 }
 
-fn follow(
-    args: &InPlaceArgs,
-    snapshot: &SnapshotSummary,
-    plan: &Path,
-    warnings: &mut Vec<String>,
-) -> Result<RestoreResult, Failure> {
-    let drafts = drafts_to_restore(&args.file, args.drafts.as_deref());
-    let (mut restored, mut folders) = (RestoreResult::default(), Vec::new());
-    for config in &args.to {
-        let files = PlannedFiles {
-            snapshot: &args.file,
-            digest: snapshot.digest,
-            plan,
-            drafts: drafts.as_deref(),
-            restores: last_restore(config)?,
-        };
-        restored = follow_plan(&files, config).map_err(Failure::failed)?;
-        folders.append(&mut restored.folders);
-        warnings.extend(record_restore(config, &restored));
-    }
-    Ok(RestoreResult {
-        folders,
-        ..restored
-    })
+/// Reads the configuration of a node of this cluster that has no data.
+fn empty_node(file: &Path, cluster: Digest) -> anyhow::Result<ConfiguredNode> {
+    let node = ConfiguredNode::load(file)?;
+    let own = node.genesis()?.cluster_id();
+    ensure!(
+        own == cluster,
+        "the snapshot belongs to cluster {cluster}, but {} is for cluster {own}",
+        node.config.cluster.genesis.display()
+    );
+    ensure!(
+        !node.has_data()?,
+        "{} is not empty; `aegis restore` moves old data aside",
+        node.config.storage.dir.display()
+    );
+    Ok(node)
 }
 
-/// `restores` is the number of earlier restores that the backups show.
-fn restore_all(
-    context: &Context<'_>,
-    args: &InPlaceArgs,
-    snapshot: &SnapshotSummary,
-    configs: &[Config],
-    mut restores: u64,
-    warnings: &mut Vec<String>,
-) -> Result<RestoreResult, Failure> {
-    let known = newest_members(snapshot, args.newer.as_deref())?;
-    let members = members(configs, &known)?;
-    warnings.extend(unnamed_members(configs, &members, &known));
-    warnings.extend(changed_members(&members, &known));
+fn read_plan(file: &Path, nodes: &[ConfiguredNode]) -> anyhow::Result<RestorePlan> {
+    let plan = RestorePlan::read(file)?;
+    let ids = Vec::from_iter(plan.members()?.iter().map(|member| member.id));
+    for id in nodes.iter().map(|node| node.config.node.id) {
+        ensure!(
+            ids.contains(&id),
+            "the plan has the nodes {ids:?}, but this is node {id}; make a new plan with --voters or --learners, and use it on all nodes"
+        );
+    }
+    Ok(plan)
+}
 
+fn make_plan(
+    context: &mut Context<'_>,
+    args: &InPlaceArgs,
+    nodes: &[ConfiguredNode],
+    sources: &mut RestoreSources,
+) -> Result<RestorePlan, Failure> {
+    if !args.sources.only_backup {
+        sources.add_backups(&mut context.console)?;
+    }
+    let (configs, old) = (
+        Vec::from_iter(nodes.iter().map(|it| it.config.clone())),
+        &mut sources.old,
+    );
+    let members = members(&configs, &sources.members)?;
+    old.warnings
+        .extend(unnamed_members(&configs, &members, &sources.members));
+    old.warnings
+        .extend(changed_members(&members, &sources.members));
+    for node in nodes {
+        old.restores = old
+            .restores
+            .max(node.last_restore().map_err(Failure::failed)?);
+    }
+    let genesis = nodes[0].genesis().map_err(Failure::failed)?;
     let beside = args
         .to
         .iter()
@@ -158,43 +180,26 @@ fn restore_all(
     let is_own = |folder: &ClusterFolder| {
         folder
             .read_genesis()
-            .is_ok_and(|it| it.cluster_id() == snapshot.cluster_id)
+            .is_ok_and(|it| it.cluster_id() == genesis.cluster_id())
     };
-    let folders: BTreeSet<_> = beside.chain(of_token).filter(is_own).collect();
-    let mut administrator = None;
-    for folder in &folders {
-        restores = restores.max(folder.register()?.restores);
-        administrator = administrator.or(folder.administrator_key()?);
-    }
-    for config in &args.to {
-        restores = restores.max(last_restore(config)?);
-    }
+    let folders = Vec::from_iter(BTreeSet::from_iter(beside.chain(of_token).filter(is_own)));
     if folders.is_empty() {
-        warnings.push(
+        old.warnings.push(
             "the operator's folder was not found, so it does not learn of this restore. Restoring this snapshot \
-             with that folder\nwould give out the same numbers again. Prefer `aegis restore --plan`."
+             with that folder\nwould give out the same numbers again. Prefer `aegis restore`."
                 .to_owned(),
         );
     }
-    let drafts = drafts_to_restore(&args.file, args.drafts.as_deref());
-    let input = RestoreInput {
-        snapshot: &args.file,
-        members: &members,
-        newer: args.newer.as_deref(),
-        drafts: drafts.as_deref(),
-        administrator: administrator.as_ref(),
-        restores,
-    };
-    let restored = restore(&input, &args.to).map_err(Failure::failed)?;
+    let plan = sources.plan(
+        &mut context.console,
+        (&genesis, configs[0].known_level()),
+        &members,
+        &folders,
+    )?;
     for folder in &folders {
-        folder.remember_restore(&[], &[], &members, &restored)?;
+        folder.remember_restore(&[], &[], &members, &plan.result)?;
     }
-    warnings.extend(
-        args.to
-            .iter()
-            .filter_map(|config| record_restore(config, &restored)),
-    );
-    Ok(restored)
+    Ok(plan)
 }
 
 /// If all nodes are founding members, returns the founding members that are left, since `aegis init --rebuild` may have
@@ -278,27 +283,4 @@ fn changed_members(members: &[SavedMember], known: &[SavedMember]) -> Vec<String
         )
     });
     changed.collect()
-}
-
-fn last_restore(config: &Path) -> Result<u64, Failure> {
-    let path = config.with_file_name(LAST_RESTORE);
-    let unreadable = format!("cannot read {}", path.display());
-    match fs::read_to_string(&path) {
-        Ok(text) => text.trim().parse().map_err(Failure::context(unreadable)),
-        Err(error) if error.kind() == ErrorKind::NotFound => Ok(0),
-        Err(error) => Err(Failure::context(unreadable)(error)),
-    }
-}
-
-/// Returns a warning if the file cannot be written. The configuration may be in a folder that only root can change.
-pub(super) fn record_restore(config: &Path, restored: &RestoreResult) -> Option<String> {
-    let write = |name, number: u64| {
-        secret::replace_public(&config.with_file_name(name), format!("{number}\n"))
-    };
-    let error = write(LAST_RESTORE, restored.restores)
-        .and_then(|()| write(INCARNATION, restored.incarnation))
-        .err()?;
-    Some(format!(
-        "{error}, so nothing keeps this node from using the same plan or numbers again"
-    ))
 }

@@ -1,31 +1,50 @@
-//! `aegis restore --plan`: the operator's step of a restore of nodes that keep their machines.
+//! `aegis restore --plan`: the operator's step of a restore of nodes that this machine cannot reach.
 
 use std::path::Path;
 
 use aegis_answers::quoted;
-use aegis_node::folder::Register;
-use aegis_node::offline::{SavedMember, write_plan};
+use aegis_ledger::{Genesis, Level};
+use aegis_node::folder::{ClusterFolder, Register};
+use aegis_node::offline::SavedMember;
 use serde_json::json;
 
-use super::{KeptNodes, Preparation, RestoreArgs, newest_members, report};
+use super::sources::RestoreSources;
+use super::{KeptNodes, report};
 use crate::connection::context::Context;
 use crate::operator::backup_paths::settings_file;
 use crate::terminal::failure::{Exit, Failure};
 
 pub(super) fn run(
     context: &mut Context<'_>,
-    args: &RestoreArgs,
-    prepared: &Preparation,
+    args: &KeptNodes,
+    (folder, genesis): (&ClusterFolder, &Genesis),
+    mut sources: RestoreSources,
     file: &Path,
 ) -> Result<(), Failure> {
-    let known = newest_members(&prepared.snapshot, args.newer.as_deref())?;
-    let members = members(&args.kept, &known, &prepared.folder.register()?)?;
-    let input = prepared.input(args, &members)?;
-    let restored = write_plan(&input, &prepared.genesis, file).map_err(Failure::failed)?;
-    prepared
-        .folder
-        .remember_restore(&[], &[], &members, &restored)?;
-    for warning in &prepared.old.warnings {
+    if file.exists() {
+        return Err(Failure::say(
+            Exit::Failed,
+            format_args!("{} exists already", file.display()),
+        ));
+    }
+    if sources.backup.kept_in.is_none() {
+        return Err(
+            Failure::say(Exit::Failed, "a plan needs a file that the nodes can get")
+                .advise("start the node, and run `aegis --stale snapshot save`"),
+        );
+    }
+    let members = members(args, &sources.members, &folder.register()?)?;
+    let plan = sources.plan(
+        &mut context.console,
+        (genesis, Level::OFFERED),
+        &members,
+        std::slice::from_ref(folder),
+    )?;
+    plan.write(file).map_err(Failure::failed)?;
+    let restored = &plan.result;
+    folder.restore_public_files()?;
+    folder.remember_restore(&[], &[], &members, restored)?;
+    for warning in &sources.old.warnings {
         context.console.note(format_args!("WARNING: {warning}"));
     }
     if context.wants_json() {
@@ -40,25 +59,30 @@ pub(super) fn run(
         "Wrote the plan to restore {} up to index {} as incarnation {} to {}.\n\
          Changes that were made after the snapshot are lost.\n{}\n\n\
          The cluster will have these nodes. If they are wrong, make a new plan with --voters and --learners.",
-        prepared.genesis.name(),
+        genesis.name(),
         restored.index,
         restored.incarnation,
         file.display(),
-        report::ended_text(&restored, args.newer.is_some()),
+        report::ended_text(restored),
     ));
     console.line(report::members_text(&members));
     let name = |path: &Path| quoted(&path.file_name().unwrap_or_default().to_string_lossy());
-    let settings = Some(settings_file(&args.snapshot)).filter(|it| it.exists());
-    let files = [file, &args.snapshot]
+    let backup = Path::new(&sources.backup.name);
+    let settings = Some(settings_file(backup)).filter(|it| it.exists());
+    let beside = sources
+        .files()
+        .drafts
         .into_iter()
-        .chain(input.drafts)
         .chain(settings.as_deref());
+    let files = [file, backup]
+        .into_iter()
+        .chain(beside.filter(|_| sources.backup.summary.backup.is_none()));
     console.line(format_args!(
         "\nStop all nodes, and move their data folders away. Copy these files to each node: {}\n\
          Run this there as the node's user, and start the node:\n  \
          aegis snapshot restore {} --plan {} --to node.toml",
         files.map(name).collect::<Vec<_>>().join(", "),
-        name(&args.snapshot),
+        name(backup),
         name(file),
     ));
     Ok(())

@@ -5,12 +5,11 @@ use aegis_node::offline::{RestoreResult, SavedMember};
 use crate::operator::committee::LOST_KEYS;
 use crate::terminal::console::plain;
 
-/// Tells the operator what was ended after the snapshot, and from which number on new proposals and tokens are
-/// numbered.
-pub(super) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
+/// Tells the operator what the restore undoes and repeats, and what the restored cluster will destroy.
+pub(super) fn ended_text(restored: &RestoreResult) -> String {
     let mut text = format!(
         "New proposals and tokens are numbered from {} on, because lower numbers may have been given after \
-         the snapshot.\nBallots that were cast after the snapshot are lost: ask people to vote again on open proposals.",
+         the snapshot.",
         restored.numbers_from
     );
     if let Some(count) = restored.drafts {
@@ -26,6 +25,27 @@ pub(super) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
             }
         }
     };
+    list(
+        "Later changes are taken from this newer data:",
+        &restored.compared,
+    );
+    list(
+        "This newer data belongs to another history, so only its erasures are repeated:",
+        &restored.uncompared,
+    );
+    let counts = restored
+        .lost
+        .iter()
+        .map(|(kind, count)| format!("{kind}: {count}"));
+    list("The restore undoes:", &Vec::from_iter(counts));
+    list(
+        "These decisions are lost. A restore from the newer data would keep them:",
+        &restored.lost_decisions,
+    );
+    list(
+        "These votes are open, even if people have seen a result. Ask their electors to vote again:",
+        &restored.open_votes,
+    );
     list(
         "These secret votes begin again with new keys. None of their ballots counts, so ask all electors to vote again:",
         &restored.repeated_votes,
@@ -47,15 +67,23 @@ pub(super) fn ended_text(restored: &RestoreResult, is_known: bool) -> String {
         "These changes from after the snapshot are lost. Check them, and repeat them yourself:",
         &restored.to_end_again,
     );
+    list(
+        "The restored cluster will erase or delete the following. The commands stop that:",
+        &restored.to_be_destroyed,
+    );
+    text.push_str(&format!(
+        "\nErasures are known up to {}, and revocations up to {}.",
+        restored.erasures_known_until, restored.revocations_known_until
+    ));
     if restored.has_signers {
         text.push_str(&format!("\nWARNING: {LOST_KEYS}"));
     }
-    if !is_known {
+    if !restored.knows_the_end {
         text.push_str(
-            "\nWARNING: tokens, keys, agents, roles, delegations and invitations that were revoked or removed after the\nsnapshot \
+            "\nWARNING: tokens, keys, agents, roles, delegations and invitations that were revoked or removed after that\ntime \
              work again, and cancelled proposals are open again. Rules for approvals, tiers, policies, deciders,\nlimits and the \
              committee are as they were then, even if they were made stricter later. Repeat these changes,\nor restore with \
-             --newer and data from after the snapshot: a node's folder, a newer snapshot or an export of the\naudit log.",
+             --newer and later data: a node's folder, a newer snapshot or an export of the\naudit log.",
         );
     }
     text

@@ -24,13 +24,17 @@ pub(super) fn assign(
     files: &[PathBuf],
     nodes: &mut [NodePlan],
 ) -> Result<RestoredSeats, Failure> {
-    let mut keys = seat_nodes(seats, read_keys(files)?, nodes)?;
+    let (mut keys, mut saved) = (Vec::new(), read_keys(files)?);
     for node in nodes.iter_mut() {
-        let own = node.own_keys.as_ref().map(|own| own.seat_key);
-        if let Some(seat) = seats.iter().find(|seat| Some(seat.public_key) == own) {
+        if let Some(seat) = seats
+            .iter()
+            .find(|seat| Some(seat.public_key) == node.own_seat_key)
+        {
+            saved.retain(|(_, key)| key.public() != *seat.public_key.public_key());
             keys.push(node.take_seat(seat.name.to_string())?);
         }
     }
+    keys.extend(seat_nodes(seats, saved, nodes)?);
     let (kept, mut lost) = (keys.len(), Vec::new());
     if let Some(committee) = SeatCount::new(seats.len()) {
         let new = new_seat_keys(seats, committee, &keys, nodes)?;
@@ -141,8 +145,14 @@ fn seat_nodes(
     found.sort_by_key(|(name, _)| nodes.iter().all(|node| !is_home(node, name)));
     let mut given = Vec::new();
     for (name, key) in found {
-        let own = nodes.iter().position(|node| is_home(node, &name));
-        let place = own.or_else(|| nodes.iter().position(|node| !node.has_seat()));
+        let own = nodes
+            .iter()
+            .position(|node| is_home(node, &name) && node.own_seat_key.is_none());
+        let place = own.or_else(|| {
+            nodes
+                .iter()
+                .position(|node| !node.has_seat() && node.own_seat_key.is_none())
+        });
         let node = place.and_then(|place| nodes.get_mut(place));
         let node = node.filter(|node| !node.has_seat()).ok_or_else(|| {
             let reason = format_args!(
@@ -163,8 +173,8 @@ pub(super) fn lost_seats_text(seats: SeatCount, kept: usize, lost: &[LostSeat]) 
         return format!(
             "\nOnly {kept} of the committee's {count} seats have their keys, but {quorum} must sign: the committee \
              can\ncertify nothing, not even a change of itself. If you can still save seat-key.pem from old \
-             nodes,\nremove the new folders and restore again with --seat-key for each. Otherwise start the \
-             nodes,\nand appoint a new committee with their new keys:\n  \
+             nodes,\nremove the new nodes, and restore again with --seat-key, or with the keys on their machines.\nOtherwise start the \
+             nodes, and appoint a new committee with their new keys:\n  \
              aegis committee found --out founding.json"
         );
     }

@@ -1,17 +1,17 @@
-//! Plans the new nodes of a restore, and decides which old node's place each of them takes.
+//! Plans the nodes of a restore, and decides which old node's place each of them takes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_node::folder::{NodeJob, NodePlan, split_address};
+use aegis_node::folder::{FolderState, NodeJob, NodePlan, PresentNode, split_address};
 use aegis_node::offline::SavedMember;
 use serde::Serialize;
 
 use super::NewNodes;
-use crate::operator::init::{Size, plan};
+use crate::operator::init::{Size, first_port, plan};
 use crate::operator::node_options::check_one_for_each;
 use crate::operator::old_nodes::NodeFacts;
 use crate::terminal::console::plain;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 
 /// A node of the restored cluster.
 #[derive(Debug, Serialize)]
@@ -22,6 +22,24 @@ pub(super) struct Successor {
     api_address: String,
     /// The node whose place it takes.
     pub(super) predecessor: Option<SavedMember>,
+    /// Whether the node has its configuration and its keys already.
+    pub(super) is_kept: bool,
+    #[serde(skip)]
+    member: SavedMember,
+}
+
+impl Successor {
+    fn new(node: &NodePlan, member: SavedMember, predecessor: Option<SavedMember>) -> Self {
+        Self {
+            id: node.id,
+            role: node.job,
+            zone: node.zone.clone(),
+            api_address: member.api_address.clone(),
+            predecessor,
+            is_kept: false,
+            member,
+        }
+    }
 }
 
 pub(super) struct Successors {
@@ -38,6 +56,9 @@ impl Successors {
         facts: &BTreeMap<u64, NodeFacts>,
     ) -> Result<Self, Failure> {
         let mut old = jobs(members, facts, args.standbys);
+        if args.hosts.is_empty() {
+            return Self::at_old_addresses(old, facts);
+        }
         let count = |job| old.iter().filter(|(own, _)| *own == job).count() as u64;
         // Earlier versions made witnesses of all nodes without a vote, so --witnesses has always limited them all.
         let unless_limited = |job| args.witnesses.map_or(count(job), |_| 0);
@@ -59,7 +80,10 @@ impl Successors {
             .collect();
         let [(_, voters), ..] = counts;
         let witnesses = jobs.len() as u64 - voters;
-        let mut nodes = plan(Size { voters, witnesses }, &args.hosts, args.port)?;
+        let port = args
+            .port
+            .unwrap_or_else(|| first_port(members.iter().map(|it| &it.api_address)));
+        let mut nodes = plan(Size { voters, witnesses }, &args.hosts, port)?;
         check_one_for_each(&nodes, args.zones.len(), "zones", "--zone")?;
 
         let mut predecessors = vec![None; nodes.len()];
@@ -84,19 +108,91 @@ impl Successors {
             let recorded = || facts.get(&predecessor.as_ref()?.id)?.zone.clone();
             node.zone = args.zones.get(at).cloned().or_else(recorded);
             node.job = role;
-            places.push(Successor {
-                id: node.id,
-                role,
-                zone: node.zone.clone(),
-                api_address: node.api_address(),
-                predecessor,
-            });
+            places.push(Successor::new(node, node.saved_member(), predecessor));
         }
         Ok(Self {
             nodes,
             places,
             dropped: old,
         })
+    }
+
+    fn at_old_addresses(
+        mut old: Vec<(NodeJob, SavedMember)>,
+        facts: &BTreeMap<u64, NodeFacts>,
+    ) -> Result<Self, Failure> {
+        old.sort();
+        let (mut nodes, mut places) = (Vec::new(), Vec::new());
+        for (job, member) in old {
+            let node = NodePlan::at(member.id, &member.api_address, Some(&member.peer_address));
+            let node = node.ok_or_else(|| {
+                Failure::say(
+                    Exit::Failed,
+                    format_args!("node {} has no valid address", member.id),
+                )
+            })?;
+            let node = NodePlan {
+                job,
+                zone: facts.get(&member.id).and_then(|it| it.zone.clone()),
+                ..node
+            };
+            places.push(Successor::new(&node, node.saved_member(), Some(member)));
+            nodes.push(node);
+        }
+        Ok(Self {
+            nodes,
+            places,
+            dropped: Vec::new(),
+        })
+    }
+
+    /// Lets the nodes that are still on their machines keep their numbers and addresses. Those at new addresses then get
+    /// numbers above `last_id`, for which no lost machine has a certificate.
+    pub(super) fn keep_present(
+        &mut self,
+        states: &[FolderState],
+        known: &[SavedMember],
+        last_id: u64,
+    ) -> Result<(), Failure> {
+        let mut taken = BTreeSet::new();
+        if let Some(twice) = states
+            .iter()
+            .flat_map(|it| &it.node)
+            .find(|it| !taken.insert(it.id))
+        {
+            return Err(Failure::say(
+                Exit::Failed,
+                format_args!("two machines have node {}; nothing was changed", twice.id),
+            )
+            .advise("check that --through has {host} or {name}"));
+        }
+        let highest = taken.last().map(|id| last_id.max(*id));
+        let mut unused = highest.into_iter().flat_map(|id| id..=u64::MAX).skip(1);
+        for ((node, place), state) in self.nodes.iter_mut().zip(&mut self.places).zip(states) {
+            node.own_seat_key = state.seat_key;
+            let predecessor = place.predecessor.take();
+            let member = match &state.node {
+                Some(present) => kept_member(node, present, known)?,
+                None => {
+                    let inherited = predecessor
+                        .as_ref()
+                        .filter(|it| it.api_address == node.api_address())
+                        .map(|it| it.id)
+                        .filter(|id| highest.is_some() && !taken.contains(id));
+                    node.id = inherited.or_else(|| unused.next()).unwrap_or(node.id);
+                    node.saved_member()
+                }
+            };
+            *place = Successor {
+                is_kept: state.node.is_some(),
+                ..Successor::new(node, member, predecessor)
+            };
+        }
+        Ok(())
+    }
+
+    pub(super) fn is_kept(&self, id: u64) -> bool {
+        self.places.iter().any(|it| it.id == id && it.is_kept)
     }
 
     /// Returns the nodes that `cluster.members` names. A node without a vote that is named there is a witness.
@@ -109,7 +205,10 @@ impl Successors {
     }
 
     pub(super) fn members(&self) -> Vec<SavedMember> {
-        self.nodes.iter().map(NodePlan::saved_member).collect()
+        self.places
+            .iter()
+            .map(|place| place.member.clone())
+            .collect()
     }
 
     pub(super) fn predecessors(&self) -> BTreeMap<u64, u64> {
@@ -120,13 +219,19 @@ impl Successors {
     }
 
     pub(super) fn text(&self) -> String {
-        let mut text = "\nThe new nodes:".to_owned();
+        let mut text = "\nThe nodes:".to_owned();
         for place in &self.places {
             let zone = place.zone.iter().map(|zone| format!(" in zone {zone}"));
-            let old = place.predecessor.iter();
+            let old = place
+                .predecessor
+                .iter()
+                .filter(|old| !place.is_kept && **old != place.member);
+            let kept = place
+                .is_kept
+                .then(|| ", with its configuration and its keys".to_owned());
             let old =
                 old.map(|old| format!(", in place of node {} at {}", old.id, old.api_address));
-            let rest: String = zone.chain(old).collect();
+            let rest: String = zone.chain(old).chain(kept).collect();
             let (id, role, address) = (place.id, place.role.name(), &place.api_address);
             text += &format!("\n  node {id}: {role} at {address}{}", plain(&rest));
         }
@@ -138,6 +243,41 @@ impl Successors {
             );
         }
         text
+    }
+}
+
+fn kept_member(
+    node: &mut NodePlan,
+    present: &PresentNode,
+    known: &[SavedMember],
+) -> Result<SavedMember, Failure> {
+    let (id, host) = (present.id, node.host.clone());
+    (node.id, node.ports.api, node.ports.peers) =
+        (id, present.api_listen.port(), present.peers_listen.port());
+    let refused = |what: &str| {
+        Failure::say(
+            Exit::Failed,
+            format_args!("node {id} on {host} {what}; nothing was changed"),
+        )
+    };
+    let is_there = |member: &&SavedMember| {
+        member.id == id && split_address(&member.api_address).is_some_and(|(own, _)| own == host)
+    };
+    let listen = present.peers_listen.ip();
+    match known.iter().find(is_there) {
+        Some(member) if member.voter == (node.job == NodeJob::Voter) => Ok(member.clone()),
+        Some(_) => Err(refused(&format!("was no {}", node.job.name()))
+            .advise("name the hosts of the voting nodes first")),
+        None if !listen.is_unspecified()
+            && host.parse().is_ok_and(|ip: std::net::IpAddr| ip != listen) =>
+        {
+            Err(refused(&format!("listens at {listen}"))
+                .advise("correct the addresses in its node.toml"))
+        }
+        None => Ok(SavedMember {
+            name: present.name.clone(),
+            ..node.saved_member()
+        }),
     }
 }
 
@@ -206,7 +346,6 @@ mod tests {
             });
         let mut args = NewNodes {
             hosts: vec!["h".to_owned()],
-            port: 8003,
             ..NewNodes::default()
         };
         change(&mut args);

@@ -9,12 +9,14 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use aegis_client::AnswerStream;
+use aegis_client::download::Download;
 use aegis_crypto::Digest;
 use sha2::{Digest as _, Sha256};
 use tokio::io::AsyncWriteExt as _;
 use tokio::process::{Child, ChildStdin, Command};
 use tokio::time::timeout;
 
+use crate::terminal::console::ByteCount;
 use crate::terminal::failure::{Exit, Failure};
 
 /// A snapshot ends with the SHA-256 of everything before.
@@ -63,10 +65,11 @@ struct Filter {
 }
 
 impl Filter {
-    fn start(program: &[String], file: File, patience: Duration) -> Result<Self, Failure> {
-        let (name, arguments) = program
-            .split_first()
-            .ok_or_else(|| Failure::say(Exit::Usage, "name a program after --"))?;
+    fn start(
+        (name, arguments): (&String, &[String]),
+        file: File,
+        patience: Duration,
+    ) -> Result<Self, Failure> {
         let started = Command::new(name)
             .args(arguments)
             .stdin(Stdio::piped())
@@ -105,48 +108,90 @@ fn stalled(name: &str, patience: Duration) -> Failure {
     Failure::say(Exit::Failed, message)
 }
 
-/// Receives a snapshot and sends it through a program into a file. Returns the snapshot's digest and length.
-pub(super) async fn receive(
-    stream: &mut AnswerStream,
-    program: &[String],
-    file: File,
-    patience: Duration,
-    mut progress: impl FnMut(u64),
-) -> Result<(Digest, u64), Failure> {
-    let mut filter = Filter::start(program, file, patience)?;
-    let mut checker = StreamChecker::new();
-    while let Some(piece) = stream.next().await? {
-        checker.pass(&piece);
-        let written = timeout(patience, filter.input.write_all(&piece)).await;
-        let written = written.map_err(|_| stalled(&filter.name, patience))?;
-        // If the program has ended early, its exit status says more than the closed pipe.
-        if written.is_err() {
-            let name = filter.name.clone();
-            filter.finish().await?;
-            let message = format!("{name} has not read the whole backup");
-            return Err(Failure::say(Exit::Failed, message));
-        }
-        progress(checker.bytes);
-    }
-    filter.finish().await?;
-    let bytes = checker.bytes;
-    Ok((checker.finish().ok_or_else(damaged)?, bytes))
+/// Takes the bytes of a download.
+pub(super) trait PieceSink {
+    async fn put(&mut self, piece: &[u8]) -> Result<(), Failure>;
 }
 
-/// Receives a backup of drafts into a file. Like a snapshot, it ends with its digest.
-pub(super) async fn receive_plain(
-    stream: &mut AnswerStream,
-    mut file: File,
-    mut progress: impl FnMut(u64),
-) -> Result<(), Failure> {
+/// A file, with a program in front of it if the user has named one.
+pub(super) struct FilteredFile {
+    file: File,
+    filter: Option<Filter>,
+    is_broken: bool,
+}
+
+impl FilteredFile {
+    pub(super) fn start(
+        download: &Download,
+        program: &[String],
+        patience: Duration,
+    ) -> Result<Self, Failure> {
+        let filter = program
+            .split_first()
+            .map(|program| Filter::start(program, download.file()?, patience));
+        Ok(Self {
+            file: download.file()?,
+            filter: filter.transpose()?,
+            is_broken: false,
+        })
+    }
+
+    /// Returns true if bytes could not be written.
+    pub(super) const fn is_broken(&self) -> bool {
+        self.is_broken
+    }
+
+    async fn write(&mut self, piece: &[u8]) -> Result<(), Failure> {
+        let Some(filter) = &mut self.filter else {
+            return self
+                .file
+                .write_all(piece)
+                .map_err(Failure::context("cannot write the backup"));
+        };
+        let written = timeout(filter.patience, filter.input.write_all(piece)).await;
+        if written
+            .map_err(|_| stalled(&filter.name, filter.patience))?
+            .is_ok()
+        {
+            return Ok(());
+        }
+        // If the program has ended early, its exit status says more than the closed pipe.
+        let message = format!("{} has not read the whole backup", filter.name);
+        self.finish().await?;
+        Err(Failure::say(Exit::Failed, message))
+    }
+
+    pub(super) async fn finish(&mut self) -> Result<(), Failure> {
+        match self.filter.take() {
+            Some(filter) => filter.finish().await,
+            None => Ok(()),
+        }
+    }
+}
+
+impl PieceSink for FilteredFile {
+    async fn put(&mut self, piece: &[u8]) -> Result<(), Failure> {
+        self.write(piece)
+            .await
+            .inspect_err(|_| self.is_broken = true)
+    }
+}
+
+/// Receives a snapshot or drafts, which end with their digest. Returns this digest and their length.
+pub(super) async fn receive(
+    mut stream: AnswerStream,
+    sink: &mut impl PieceSink,
+    mut count: ByteCount<'_>,
+) -> Result<(Digest, u64), Failure> {
     let mut checker = StreamChecker::new();
     while let Some(piece) = stream.next().await? {
         checker.pass(&piece);
-        let written = file.write_all(&piece);
-        written.map_err(Failure::context("cannot write the drafts"))?;
-        progress(checker.bytes);
+        sink.put(&piece).await?;
+        count.at(checker.bytes);
     }
-    checker.finish().map(drop).ok_or_else(damaged)
+    count.finish();
+    let bytes = checker.bytes;
+    Ok((checker.finish().ok_or_else(damaged)?, bytes))
 }
 
 fn damaged() -> Failure {

@@ -8,12 +8,10 @@ use std::fs::File;
 use std::io::Read as _;
 use std::path::Path;
 
-use aegis_node::offline::snapshot_summary;
+use aegis_node::offline::{snapshot_summary, starts_like_backup};
 
 use crate::terminal::failure::{Exit, Failure};
 
-/// The first bytes of a snapshot.
-const MAGIC: &[u8] = b"AEGISNAP";
 /// This much of the output is examined.
 const SAMPLE_BYTES: u64 = 64 << 10;
 /// A snapshot is already compressed, and each command adds digests to it. `xz -9e` saves about a quarter, and much more
@@ -47,8 +45,8 @@ pub(super) fn check(file: &Path, input: u64, program: &[String]) -> Result<(), F
         Ok(file.metadata()?.len())
     });
     let output = read.map_err(Failure::context(format!("cannot read {}", file.display())))?;
-    if sample.starts_with(MAGIC) {
-        return Ok(snapshot_summary(file).map(drop)?);
+    if starts_like_backup(&sample) {
+        return Ok(snapshot_summary(file, &mut drop).map(drop)?);
     }
     judge(&sample, input, output).map_err(|fault| refusal(program, &fault))
 }

@@ -1,7 +1,7 @@
 //! A folder of backups: the names of its files, the record of where each came from, and the removal of old ones.
 //!
-//! A snapshot may be encrypted, so its cluster is recorded in a file beside it. A snapshot without such a record is never
-//! removed.
+//! A backup in one file names its own cluster, unless it is encrypted. That of any other is recorded in a file beside it.
+//! A backup of unknown origin is never removed.
 
 use std::fs;
 use std::io;
@@ -10,14 +10,16 @@ use std::time::Duration;
 
 use aegis_crypto::Digest;
 use aegis_files::secret;
+use aegis_node::offline::BackupHead;
 use serde::{Deserialize, Serialize};
 
 use super::files::{self, origin_file};
+use crate::operator::backup_paths::ONE_FILE;
 use crate::terminal::failure::Failure;
 
-/// The file name of a snapshot is this prefix, the time, and `SUFFIX`. So the names sort by time.
+/// The file name of a snapshot is this prefix, the time, and an extension. So the names sort by time.
 const PREFIX: &str = "aegis-";
-const SUFFIX: &str = ".snapshot";
+pub(super) const SNAPSHOT: &str = "snapshot";
 /// The length of the time in a file name, such as `20270131T030000Z`.
 const TIME_CHARS: usize = 16;
 
@@ -39,18 +41,36 @@ impl BackupOrigin {
     }
 
     /// Returns `None` if the record is missing, unreadable, or describes another file.
-    fn read(snapshot: &Path) -> Option<Self> {
+    pub(super) fn read(snapshot: &Path) -> Option<Self> {
+        let bytes = fs::metadata(snapshot).ok()?.len();
+        if let Ok(BackupHead {
+            cluster_id,
+            incarnation,
+            stale,
+            ..
+        }) = BackupHead::read(snapshot)
+        {
+            return Some(Self {
+                cluster_id,
+                incarnation,
+                stale,
+                bytes,
+            });
+        }
         let origin: Self = serde_json::from_slice(&fs::read(origin_file(snapshot)).ok()?).ok()?;
-        (fs::metadata(snapshot).ok()?.len() == origin.bytes).then_some(origin)
+        (bytes == origin.bytes).then_some(origin)
     }
 }
 
 /// Returns the path for a new snapshot. If this second has one already, it waits for the next.
-pub(super) async fn next_file(folder: &Path) -> PathBuf {
+pub(super) async fn next_file(folder: &Path, extension: &str) -> PathBuf {
     loop {
         let now = jiff::Timestamp::now().strftime("%Y%m%dT%H%M%SZ");
-        let file = folder.join(format!("{PREFIX}{now}{SUFFIX}"));
-        if !file.exists() {
+        let file = folder.join(format!("{PREFIX}{now}.{extension}"));
+        if [SNAPSHOT, ONE_FILE]
+            .iter()
+            .all(|it| !file.with_extension(it).exists())
+        {
             return file;
         }
         tokio::time::sleep(Duration::from_millis(100)).await;
@@ -99,8 +119,10 @@ fn newest_first(folder: &Path) -> io::Result<Vec<PathBuf>> {
     for entry in fs::read_dir(folder)? {
         let path = entry?.path();
         let name = path.file_name().and_then(|name| name.to_str());
-        let time = name.and_then(|name| name.strip_prefix(PREFIX)?.strip_suffix(SUFFIX));
-        if time.is_some_and(|time| time.len() == TIME_CHARS) {
+        let parts = name.and_then(|name| name.strip_prefix(PREFIX)?.split_once('.'));
+        if parts.is_some_and(|(time, extension)| {
+            time.len() == TIME_CHARS && [SNAPSHOT, ONE_FILE].contains(&extension)
+        }) {
             snapshots.push(path);
         }
     }

@@ -5,34 +5,36 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-use aegis_answers::erasures;
 use aegis_client::download::Download;
-use aegis_client::{Client, ClientError};
 use aegis_crypto::Digest;
 use aegis_files::secret;
-use aegis_node::offline::{SnapshotSummary, erased_texts, snapshot_summary};
 use clap::Args;
 use serde::Serialize;
 
-use super::rotation::{self, BackupOrigin};
+use super::files;
+use super::receiving::{BackupReceiver, ReceivedBackup, SavedContent};
+use super::rotation::{self, BackupOrigin, SNAPSHOT};
 use super::source::SnapshotSource;
 use super::upload::{self, UploadCommand};
-use super::{deletions, files, filter, output};
-use crate::connection::cluster_settings::ClusterSettings;
 use crate::connection::context::Context;
-use crate::operator::backup_paths;
+use crate::operator::backup_paths::ONE_FILE;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::options::SharedOption as _;
 use crate::terminal::stop::unless_stopped;
 
 #[derive(Debug, Args)]
 pub(crate) struct SaveArgs {
-    /// The file to create; an existing one is never overwritten
+    /// The file to create, such as today.aegis; an existing one is never overwritten
+    ///
+    /// With another extension and without --one-file, the file has only the snapshot, and the other parts lie beside it.
     #[arg(required_unless_present = "into")]
     file: Option<PathBuf>,
     /// A folder to create it in, named after the current time
     #[arg(long, value_name = "DIR", conflicts_with = "file")]
     into: Option<PathBuf>,
+    /// Put the whole backup into one file, as the extension .aegis does
+    #[arg(long)]
+    one_file: bool,
     /// How many backups of this cluster to keep in that folder; older ones are removed
     #[arg(long, value_name = "N", requires = "into", default_value_t = 14,
           value_parser = clap::value_parser!(u16).range(1..))]
@@ -61,18 +63,6 @@ impl SaveArgs {
     }
 }
 
-/// What is known about the content of a saved file.
-#[derive(Serialize)]
-#[serde(untagged)]
-enum SavedContent {
-    Plain(SnapshotSummary),
-    /// The file has the output of a program. The digest is that of its input.
-    Filtered {
-        digest: Digest,
-        index: u64,
-    },
-}
-
 #[derive(Serialize)]
 struct SavedSnapshot {
     #[serde(flatten)]
@@ -88,7 +78,9 @@ struct SavedSnapshot {
 pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<(), Failure> {
     let file = match (&args.file, &args.into) {
         (Some(file), _) => file.clone(),
-        (None, Some(folder)) => rotation::next_file(folder).await,
+        (None, Some(folder)) => {
+            rotation::next_file(folder, if args.one_file { ONE_FILE } else { SNAPSHOT }).await
+        }
         (None, None) => {
             let missing = "pass a file name, or a folder with --into";
             return Err(Failure::say(Exit::Usage, missing));
@@ -102,34 +94,32 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
     // `--stale` applies only if no node is up to date.
     let allows_stale = std::mem::take(&mut context.global.stale);
     let client = context.client()?.with_stall_timeout(args.patience());
-    let mut download = Download::begin(&file)?;
+    let download = Download::begin(&file)?;
+    let is_one_file = args.one_file || file.extension().is_some_and(|it| it == ONE_FILE);
     let receiving = async {
         let source = SnapshotSource::choose(context, &client, allows_stale).await?;
-        // The drafts come first, so the snapshot has every proposal that they refer to.
-        let drafts = match args.drafts || source.status.has_drafts {
-            true => {
-                // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
-                let download = Download::begin_replacing(&backup_paths::drafts_file(&file))?;
-                receive_drafts(context, &source, download, args).await
-            }
-            false => Ok(None),
+        let receiver = BackupReceiver {
+            client: &client,
+            source: &source,
+            file: &file,
+            program: &args.through,
+            patience: args.patience(),
+            wants_drafts: args.drafts,
         };
-        let content = receive(context, &source, &mut download, args).await?;
-        Ok((source, content, drafts))
+        let received = match is_one_file {
+            true => receiver.one_file(context, download).await?,
+            false => receiver.several_files(context, download).await?,
+        };
+        Ok((source, received))
     };
-    let (source, content, drafts) = unless_stopped(receiving, "nothing was saved").await?;
-    // Only its owner may read a snapshot, since it contains the texts of all proposals.
-    download.keep(secret::FILE_MODE)?;
-    // A failure of the drafts is reported last, so that it never costs the backup of the ledger.
-    let drafts_file = drafts.and_then(|drafts| {
-        let Some(drafts) = drafts else {
-            return Ok(None);
-        };
-        drafts.keep(secret::FILE_MODE)?;
-        Ok(Some(backup_paths::drafts_file(&file)))
-    });
-    // The list comes after the snapshot, so it names the draft of every proposal in the snapshot.
-    let listed = deletions::save(&source, &file).await;
+    let (
+        source,
+        ReceivedBackup {
+            content,
+            drafts_file,
+            parts,
+        },
+    ) = unless_stopped(receiving, "nothing was saved").await?;
 
     let unreadable = Failure::context(format!("cannot read {}", file.display()));
     let origin = BackupOrigin {
@@ -138,28 +128,22 @@ pub(super) async fn run(context: &mut Context<'_>, args: &SaveArgs) -> Result<()
         stale: source.is_stale,
         bytes: fs::metadata(&file).map_err(unreadable)?.len(),
     };
-    if args.into.is_some() {
+    if args.into.is_some() && BackupOrigin::read(&file).is_none() {
         origin.write(&file)?;
     }
-    let erasures = match source.is_stale {
-        true => Ok(()),
-        false => save_erasures(&client, source.status.cluster_id, &file).await,
-    };
-    let settings = save_settings(context, &client, &source, &file).await;
     // Even an incomplete backup is worth more on another machine.
     let uploading = upload_all(context, args, &file, source.status.cluster_id);
     let uploaded = unless_stopped(uploading, "the upload is incomplete").await;
 
-    let incomplete = |failure: Failure, missing| {
+    let incomplete = |failure: Failure, missing: &str| {
         failure.noting(&format!(
             "the snapshot is saved as {}, but {missing}; it does not count as a backup, and no older one was removed",
             file.display()
         ))
     };
-    let drafts_file = drafts_file.map_err(|it| incomplete(it, "the drafts are not"))?;
-    listed.map_err(|it| incomplete(it, "the list of deleted drafts is not"))?;
-    erasures.map_err(|it| incomplete(it, "the list of erased texts is not"))?;
-    settings.map_err(|it| incomplete(it, "the nodes' settings are not"))?;
+    for (part, saved) in parts {
+        saved.map_err(|it| incomplete(it, &format!("not {}", part.name())))?;
+    }
     let uploaded = uploaded.map_err(|it| incomplete(it, "not all files are uploaded"))?;
     for note in conclude(&source, args, &file, &origin).await? {
         context.console.note(note);
@@ -220,102 +204,6 @@ async fn upload_all(
     Ok(names)
 }
 
-/// Downloads a snapshot into the hidden file of `download`, and checks it.
-async fn receive(
-    context: &mut Context<'_>,
-    source: &SnapshotSource,
-    download: &mut Download,
-    args: &SaveArgs,
-) -> Result<SavedContent, Failure> {
-    let (program, patience) = (&args.through, args.patience());
-    let (mut stream, index) = source.request(context).await?;
-    let unsaved = |failure: Failure| failure.noting("nothing was saved");
-    let mut count = context.console.byte_count("snapshot");
-    let mut progress = |received| count.at(received);
-    let filtered = if program.is_empty() {
-        let received = download.receive(&mut stream, |bytes| {
-            progress(bytes);
-            Ok(())
-        });
-        received.await.map(|_| None)
-    } else {
-        let passed = filter::receive(&mut stream, program, download.file()?, patience, progress);
-        passed.await.map(Some)
-    };
-    if count.finish() && filtered.is_ok() {
-        context.console.note("checking the file");
-    }
-    Ok(match filtered.map_err(unsaved)? {
-        None => SavedContent::Plain(snapshot_summary(download.path())?),
-        Some((digest, bytes)) => {
-            output::check(download.path(), bytes, program).map_err(unsaved)?;
-            SavedContent::Filtered { digest, index }
-        }
-    })
-}
-
-/// Downloads the drafts that go with a snapshot, and checks them. Returns `None` if the node's version has none.
-async fn receive_drafts(
-    context: &mut Context<'_>,
-    source: &SnapshotSource,
-    download: Download,
-    args: &SaveArgs,
-) -> Result<Option<Download>, Failure> {
-    let (program, patience) = (&args.through, args.patience());
-    if let Some(mut stream) = source.request_drafts().await? {
-        let mut count = context.console.byte_count("drafts");
-        let progress = |received| count.at(received);
-        if program.is_empty() {
-            filter::receive_plain(&mut stream, download.file()?, progress).await?;
-        } else {
-            // Drafts are not compressed, so they may shrink to any length. They are kept only if the same program's
-            // output for the snapshot passes its check.
-            filter::receive(&mut stream, program, download.file()?, patience, progress).await?;
-            output::check_drafts(download.path(), program)?;
-        }
-        count.finish();
-        return Ok(Some(download));
-    }
-    context.console.note(format_args!(
-        "warning: {} has an older version without drafts, so only the snapshot is saved",
-        source.endpoint
-    ));
-    Ok(None)
-}
-
-/// Saves the roles and the settings of the nodes beside a snapshot.
-async fn save_settings(
-    context: &mut Context<'_>,
-    client: &Client,
-    source: &SnapshotSource,
-    snapshot: &Path,
-) -> Result<(), Failure> {
-    let settings = ClusterSettings::ask(&client.preferring(&source.endpoint), &source.status).await;
-    settings.write(&backup_paths::settings_file(snapshot))?;
-    if settings.nodes.is_empty() {
-        context.console.note(
-            "warning: no node has reported its settings, which older versions do not. Keep a node.toml with the backup.",
-        );
-    }
-    Ok(())
-}
-
-/// Saves the orders to erase texts beside a snapshot, if there are any.
-async fn save_erasures(client: &Client, cluster: Digest, snapshot: &Path) -> Result<(), Failure> {
-    let all = erasures::LIST.target().largest_pages();
-    let orders = match client.fetch_all(&all).await {
-        // An older node has no such orders.
-        Err(ClientError::Refused(problem)) if problem.status == 404 => return Ok(()),
-        orders => orders?,
-    };
-    if orders.is_empty() {
-        return Ok(());
-    }
-    let lines: String = orders.iter().map(|order| format!("{order}\n")).collect();
-    let list = snapshot.with_file_name(erased_texts(cluster));
-    secret::replace(&list, &lines).map_err(Failure::failed)
-}
-
 /// Removes old backups, and returns what to tell the user about it.
 fn rotate(new: &Path, origin: &BackupOrigin, keep: u16) -> Result<Vec<String>, Failure> {
     let folder = secret::parent(new).display();
@@ -364,7 +252,7 @@ fn show(
         context.console.line(line);
     }
     context.console.note(
-        "Keep the snapshot together with a copy of the folder `operator`: `aegis restore` needs both.",
+        "Keep the backup together with a copy of the folder `operator`: `aegis restore` needs both.",
     );
     Ok(())
 }

@@ -28,7 +28,7 @@ pub(super) struct SnapshotSource {
     pub(super) is_stale: bool,
     pub(super) status: ClusterStatus,
     /// The log index that the snapshot must have reached.
-    index_min: u64,
+    pub(super) index_min: u64,
 }
 
 impl SnapshotSource {

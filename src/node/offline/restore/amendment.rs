@@ -8,19 +8,16 @@
 use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
 use aegis_ledger::{
-    Act, Archive, Change, Command, DEFAULT_SPACE, Entry, ErasureNo, ErasureRecord, ErasureSubject,
-    Genesis, Ledger, LedgerTime, Level, LogIndex, OrderSeqRecord, Principal, Record as _,
-    SpaceRecord, key, query,
+    Act, Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, Ledger, LedgerTime,
+    Level, LogIndex, OrderSeqRecord, Principal, Record as _, query,
 };
 use aegis_raft::{Overlay, PendingChanges};
 use anyhow::{Context as _, Result, ensure};
 use jiff::Timestamp;
 
-use super::ended::{
-    EndedRight, LaterChanges, NewerData, RepeatedRow, cancellations, order_of, typed, without_group,
-};
-use super::proposals;
+use super::ended::{EndedRight, LaterChanges, RepeatedRow, order_of, typed, without_group};
 use super::result::RestoreResult;
+use super::{destruction, proposals};
 
 /// The most log entries for erasing texts again.
 const ERASING_ENTRIES_MAX: u64 = 1_000_000_000;
@@ -28,7 +25,6 @@ const ERASING_ENTRIES_MAX: u64 = 1_000_000_000;
 /// The changes that a restoration makes to the snapshot.
 pub(super) struct Amendment<'a> {
     pub(super) genesis: &'a Genesis,
-    pub(super) newer: Option<NewerData>,
     /// Orders to erase texts that may have been given or changed after the snapshot.
     pub(super) erased: &'a [(ErasureNo, ErasureRecord)],
     /// The highest level that the restored nodes support.
@@ -39,13 +35,19 @@ pub(super) struct Amendment<'a> {
     pub(super) index: LogIndex,
     /// The number of restores, including this one.
     pub(super) restores: u64,
+    /// The greatest number that a proposal or a token is known to have got.
+    pub(super) greatest_number: u64,
 }
 
 impl Amendment<'_> {
-    /// Returns the changes, and the parts of the result that describe them.
-    pub(super) fn make(&self, archive: &dyn Archive) -> Result<(Vec<Change>, RestoreResult)> {
+    /// Returns the changes, and adds their description to `result`.
+    pub(super) fn make(
+        &self,
+        archive: &dyn Archive,
+        found: LaterChanges,
+        result: RestoreResult,
+    ) -> Result<(Vec<Change>, RestoreResult)> {
         let mut ledger = Ledger::load(archive, self.genesis)?;
-        let found = self.later_changes(archive)?;
         let (mut ended, mut left) = (Vec::new(), found.left);
         let mut pending = PendingChanges::default();
         let count = u64::try_from(found.endings.len())?;
@@ -110,8 +112,7 @@ impl Amendment<'_> {
 
         ended.extend(self.restore_erasures(archive, &mut ledger, &mut pending)?);
         let mut core = ledger.core().clone();
-        let greatest = self.newer.as_ref().map_or(0, NewerData::greatest_number);
-        let last = core.skip_numbers(self.restores, greatest);
+        let last = core.skip_numbers(self.restores, self.greatest_number);
         pending.extend(vec![core.put(Vec::new())]);
         let amended = Overlay {
             base: archive,
@@ -120,33 +121,25 @@ impl Amendment<'_> {
         let cancelled = proposals::open_in_meetings(&amended)?;
         let mut secret_votes = query::secret_votes(&amended)?;
         secret_votes.retain(|no| !cancelled.contains(no));
-        let overdue = proposals::overdue(&amended, LedgerTime(now_us / 1_000))?;
+        let now = LedgerTime(now_us / 1_000);
         let result = RestoreResult {
             ended_again: ended,
             to_end_again: left,
             repeated_votes: secret_votes.iter().map(ToString::to_string).collect(),
             cancelled_votes: cancelled.iter().map(ToString::to_string).collect(),
-            overdue,
+            overdue: proposals::overdue(&amended, now)?,
+            open_votes: proposals::open_votes(&amended, now)?,
+            lost_decisions: found.decisions,
+            lost: found.counts,
+            to_be_destroyed: destruction::foresee(&amended, now)?,
             has_signers: query::signers_state(archive)?.is_some_and(|it| it.is_used()),
             numbers_from: last + 1,
             restores: self.restores,
-            ..RestoreResult::default()
+            ..result
         };
         let mut changes = pending.into_changes();
         changes.extend(ledger.index_changes(archive, &changes)?);
         Ok((changes, result))
-    }
-
-    /// Returns what has ended after the snapshot, according to the newer data and the orders to erase texts.
-    fn later_changes(&self, archive: &dyn Archive) -> Result<LaterChanges> {
-        let undecided = proposals::undecided(archive)?;
-        let mut found = match &self.newer {
-            Some(newer) => newer.ended_since(archive, self.genesis, &undecided)?,
-            None => LaterChanges::default(),
-        };
-        let endings = cancellations(&undecided, &found.cancelled, self.erased);
-        found.endings.extend(endings);
-        Ok(found)
     }
 
     /// Erases texts again that were erased after the snapshot, and keeps the orders that have not taken effect. Returns
@@ -275,23 +268,11 @@ fn describe_deletions(
     when: &str,
 ) -> Result<Vec<String>> {
     let mut lines = Vec::new();
-    for order in orders {
-        let (what, space) = match &order.subject {
-            ErasureSubject::Ballots(old) => (
-                format!("the ballots up to closing {} of ", old.last),
-                old.space.as_ref(),
-            ),
-            ErasureSubject::Space(space) => (String::new(), Some(space)),
-            ErasureSubject::Agent(..) | ErasureSubject::Proposal(_) => continue,
-        };
-        let space = space
-            .map(|id| SpaceRecord::read(archive, &key::space(id)))
-            .transpose()?
-            .flatten();
-        let name = space.map_or_else(|| DEFAULT_SPACE.to_owned(), |space| space.name.to_string());
+    for order in orders.iter().filter(|it| it.subject.is_deletion()) {
+        let what = destruction::describe(archive, &order.subject)?;
         lines.push(match order.is_open() {
-            true => format!("{what}the space {name}, by deletion{when}"),
-            false => format!("the order to delete {what}the space {name}, which was withdrawn"),
+            true => format!("{what}, by deletion{when}"),
+            false => format!("the order to delete {what}, which was withdrawn"),
         });
     }
     Ok(lines)

@@ -2,13 +2,12 @@
 
 use std::fs;
 use std::io::ErrorKind;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use aegis_crypto::Digest;
-use aegis_drafting::{DeletionList, DraftsBackup, FOLDER};
+use aegis_drafting::{DeletionList, DraftsBackup};
 use anyhow::{Context as _, Result};
 
-use super::ended::store_folder;
 use crate::offline::lists::deleted_drafts;
 
 pub(super) struct SavedDrafts {
@@ -16,26 +15,15 @@ pub(super) struct SavedDrafts {
     pub(super) deletions: DeletionList,
 }
 
-/// Looks for lists of deletions beside all files that the operator has named, and reads the folder of a newer node.
-pub(super) fn read(
-    file: &Path,
-    snapshot: &Path,
-    newer: Option<&Path>,
-    cluster: Digest,
-) -> Result<SavedDrafts> {
-    let backup = open(file, cluster)?;
-    let mut deletions = DeletionList::default();
-    for path in [file, snapshot].into_iter().chain(newer) {
-        let (source, added) = if path.is_dir() {
-            let folder = store_folder(path).join(FOLDER);
-            let added = deletions.add_folder(folder.clone());
-            (folder, added.map_err(Into::into))
-        } else {
-            let list = path.with_file_name(deleted_drafts(cluster));
-            let added = add_list(&mut deletions, &list);
-            (list, added)
-        };
-        added.with_context(|| format!("cannot read {}", source.display()))?;
+/// Reads a backup, and the lists of deletions in these folders.
+pub(super) fn read(file: &Path, lists: &[PathBuf], cluster: Digest) -> Result<SavedDrafts> {
+    let (backup, mut deletions) = (open(file, cluster)?, DeletionList::default());
+    for list in lists
+        .iter()
+        .map(|folder| folder.join(deleted_drafts(cluster)))
+    {
+        add_list(&mut deletions, &list)
+            .with_context(|| format!("cannot read {}", list.display()))?;
     }
     Ok(SavedDrafts { backup, deletions })
 }

@@ -19,13 +19,12 @@ mod tables;
 mod tests;
 mod typed;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::{Act, ArchiveError, Change, Command, Ordered, ProposalNo};
 
 pub(super) use cancellations::cancellations;
-pub use newer::members_in;
-pub(super) use newer::{NewerData, store_folder};
+pub(super) use newer::NewerData;
 pub(super) use rights::without_group;
 pub(super) use typed::typed;
 
@@ -57,9 +56,30 @@ pub(super) struct LaterChanges {
     pub(super) used_seqs: Vec<(Vec<u8>, u64)>,
     /// Changes that an operator has to repeat by hand, described for people.
     pub(super) left: Vec<String>,
+    pub(super) decisions: Vec<String>,
+    /// The numbers of new rows, by the words that their tables declare.
+    pub(super) counts: BTreeMap<String, u64>,
 }
 
 impl LaterChanges {
+    /// Adds the changes that further data shows.
+    pub(super) fn add(&mut self, other: Self) {
+        fn extend<T>(known: &mut Vec<T>, more: Vec<T>, name: fn(&T) -> &String) {
+            let names = BTreeSet::from_iter(known.iter().map(name).cloned());
+            known.extend(more.into_iter().filter(|it| !names.contains(name(it))));
+        }
+        extend(&mut self.endings, other.endings, |it| &it.what);
+        extend(&mut self.rows, other.rows, |it| &it.what);
+        extend(&mut self.left, other.left, |it| it);
+        extend(&mut self.decisions, other.decisions, |it| it);
+        self.cancelled.extend(other.cancelled);
+        self.used_seqs.extend(other.used_seqs);
+        for (kind, count) in other.counts {
+            let known = self.counts.entry(kind).or_default();
+            *known = count.max(*known);
+        }
+    }
+
     fn repeat(&mut self, what: String, act: impl Into<Act>) {
         let command = Command::Act(act.into());
         self.endings.push(EndedRight { what, command });
@@ -72,7 +92,7 @@ impl LaterChanges {
 }
 
 /// Returns the number that is the key of a row.
-fn number(key: &[u8]) -> Result<u64, ArchiveError> {
+pub(super) fn number(key: &[u8]) -> Result<u64, ArchiveError> {
     let bytes = <[u8; 8]>::try_from(key).map_err(|_| ArchiveError {
         reason: "a table has a key of a wrong length".to_owned(),
     })?;

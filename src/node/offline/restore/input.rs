@@ -1,36 +1,47 @@
 //! The input of a restore.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
-use aegis_crypto::{Digest, SecretKey};
+use aegis_crypto::SecretKey;
+use aegis_ledger::{Genesis, Level};
 
 use crate::offline::members::SavedMember;
 
 /// Everything from which a restore makes the new incarnation.
 #[derive(Clone, Copy)]
 pub struct RestoreInput<'a> {
-    pub snapshot: &'a Path,
+    pub files: RestoredFiles<'a>,
+    pub genesis: &'a Genesis,
     /// The members of the new incarnation.
     pub members: &'a [SavedMember],
-    /// Newer data, if there is any: a stopped node's folder, a newer snapshot, or an export of the audit log. The restore
-    /// repeats the revocations and the stricter rules that it shows.
-    pub newer: Option<&'a Path>,
-    /// A file with drafts, comments and shared state, from `aegis snapshot save`.
-    pub drafts: Option<&'a Path>,
+    /// The highest level that the nodes support.
+    pub known: Level,
+    /// The oldest comes first.
+    pub newer: &'a [NewerSource],
+    /// The folders that may have lists of erased texts and of deleted drafts.
+    pub lists: &'a [PathBuf],
     /// An administrator's key. It signs the repeated commands if the cluster has a committee.
     pub administrator: Option<&'a SecretKey>,
     /// The number of earlier restores that are known.
     pub restores: u64,
 }
 
-/// The files from which one node of a planned restore gets its data.
+/// The files from which each node gets its data.
 #[derive(Clone, Copy)]
-pub struct PlannedFiles<'a> {
+pub struct RestoredFiles<'a> {
     pub snapshot: &'a Path,
-    /// The digest of the snapshot, which has been checked.
-    pub digest: Digest,
-    pub plan: &'a Path,
+    /// A file with drafts, comments and shared state.
     pub drafts: Option<&'a Path>,
-    /// The number of the last restore of this node, or 0.
-    pub restores: u64,
+}
+
+/// Data whose erasures, revocations and stricter rules a restore repeats.
+pub struct NewerSource {
+    /// A snapshot, or an export of the audit log.
+    pub path: PathBuf,
+    /// The name in messages.
+    pub name: String,
+    /// Whether the restore fails unless the data continues the history of the snapshot.
+    pub is_required: bool,
+    /// Whether the data is taken to reach up to the end of the cluster.
+    pub is_final: bool,
 }

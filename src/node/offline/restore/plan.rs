@@ -23,14 +23,14 @@ const VERSION: &str = concat!(env!("CARGO_PKG_VERSION"), "\n");
 
 /// Everything that the nodes of a restore must have in common, apart from the snapshot and the drafts.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) struct RestorePlan {
+pub struct RestorePlan {
     /// The digest of the snapshot.
     pub(super) snapshot: Digest,
     pub(super) incarnation: NewIncarnation,
-    pub(super) changes: Vec<Change>,
+    pub(super) changes: PlannedChanges,
     /// The list of deleted drafts, or `None` if the restore has no drafts.
     pub(super) deletions: Option<String>,
-    pub(super) result: RestoreResult,
+    pub result: RestoreResult,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -38,6 +38,11 @@ pub(super) struct NewIncarnation {
     pub(super) cluster_id: Digest,
     pub(super) number: u64,
     pub(super) start: IncarnationStart,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct PlannedChanges {
+    pub(super) rows: Vec<Change>,
     /// Orders to erase texts that may have been given or changed after the snapshot.
     pub(super) erased: Vec<(ErasureNo, ErasureRecord)>,
 }
@@ -56,7 +61,7 @@ struct EncodedPlan {
 
 impl RestorePlan {
     /// Only its owner may read the file, since it has rows of private spaces.
-    pub(super) fn write(&self, path: &Path) -> Result<()> {
+    pub fn write(&self, path: &Path) -> Result<()> {
         let mut options = OpenOptions::new();
         let file = options.write(true).create_new(true).mode(secret::FILE_MODE);
         let written = file.open(path).and_then(|mut file| {
@@ -66,14 +71,14 @@ impl RestorePlan {
         written.with_context(|| format!("cannot write {}", path.display()))
     }
 
-    pub(super) fn read(path: &Path) -> Result<Self> {
+    pub fn read(path: &Path) -> Result<Self> {
         let bytes = fs::read(path).with_context(|| format!("cannot read {}", path.display()))?;
         Self::decode(&bytes).with_context(|| format!("cannot use {}", path.display()))
     }
 
     fn encode(&self) -> Vec<u8> {
-        let NewIncarnation { start, erased, .. } = &self.incarnation;
-        let changes = self.changes.iter().cloned();
+        let (start, erased) = (&self.incarnation.start, &self.changes.erased);
+        let changes = self.changes.rows.iter().cloned();
         let plan = EncodedPlan {
             snapshot: *self.snapshot.as_bytes(),
             cluster_id: *self.incarnation.cluster_id.as_bytes(),
@@ -127,9 +132,11 @@ impl RestorePlan {
                     },
                     purged: plan.purged.into(),
                 },
+            },
+            changes: PlannedChanges {
+                rows: changes.collect::<Result<_>>()?,
                 erased: erased.collect::<Result<_>>()?,
             },
-            changes: changes.collect::<Result<_>>()?,
             deletions: plan.deletions,
             result: plan.result,
         })
@@ -155,13 +162,15 @@ mod tests {
                     },
                     purged: "purged".into(),
                 },
-                erased: Vec::new(),
             },
-            changes: vec![Change {
-                table: Table::Tokens,
-                key: vec![1],
-                value: None,
-            }],
+            changes: PlannedChanges {
+                erased: Vec::new(),
+                rows: vec![Change {
+                    table: Table::Tokens,
+                    key: vec![1],
+                    value: None,
+                }],
+            },
             deletions: Some("prop_1 deleted\n".to_owned()),
             result: RestoreResult {
                 incarnation: 7,

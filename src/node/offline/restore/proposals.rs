@@ -56,6 +56,23 @@ pub(super) fn overdue(archive: &dyn Archive, now: LedgerTime) -> Result<Vec<Stri
     Ok(found)
 }
 
+/// Describes the votes in which people can still repeat their lost ballots at the time `now`.
+pub(super) fn open_votes(
+    archive: &dyn Archive,
+    now: LedgerTime,
+) -> Result<Vec<String>, ArchiveError> {
+    let mut found = Vec::new();
+    ProposalRecord::each(archive, &[], None, |_, record: ProposalRecord| {
+        let period = running_period(&record)
+            .filter(|(_, end)| record.status == Status::Voting && *end >= now);
+        found.extend(
+            period.map(|(_, end)| format!("{}: voting ends at {}", record.no, end.rfc3339())),
+        );
+        Ok(())
+    })?;
+    Ok(found)
+}
+
 /// Returns the period in which people can act on a proposal, and its end.
 fn running_period(record: &ProposalRecord) -> Option<(&'static str, LedgerTime)> {
     // No approval can be used after a restore.

@@ -1,5 +1,6 @@
 //! The result of a restore.
 
+use std::collections::BTreeMap;
 use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
@@ -23,6 +24,22 @@ pub struct RestoreResult {
     pub cancelled_votes: Vec<String>,
     /// The proposals whose time for ballots, appeals or rulings has ended since the snapshot, each with an explanation.
     pub overdue: Vec<String>,
+    /// The other votes that are open in the restored cluster.
+    pub open_votes: Vec<String>,
+    /// The decisions from after the snapshot, each with its outcome.
+    pub lost_decisions: Vec<String>,
+    /// The numbers of records from after the snapshot, by their kind.
+    pub lost: BTreeMap<String, u64>,
+    /// The orders and rules by which the restored cluster erases or deletes, each with the command that stops it.
+    pub to_be_destroyed: Vec<String>,
+    /// The newer data that was compared with the snapshot.
+    pub compared: Vec<String>,
+    /// The newer data that belongs to another history. Only its erasures are repeated.
+    pub uncompared: Vec<String>,
+    /// Whether compared data is taken to reach up to the end of the cluster.
+    pub knows_the_end: bool,
+    pub revocations_known_until: String,
+    pub erasures_known_until: String,
     /// Whether the cluster has signers, whose keys change.
     pub has_signers: bool,
     /// The first number of new proposals and tokens.

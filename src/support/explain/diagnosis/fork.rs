@@ -224,18 +224,11 @@ fn restore(sources: &[OwnStatus<'_>]) -> String {
     } else {
         ""
     };
-    let members = sources.iter().take(1).flat_map(|node| &node.status.members);
-    let nodes: Vec<_> = members.map(|member| member.id.0).collect();
     let from = sources.first().map_or(0, |node| node.status.node_id.0);
     format!(
-        "too few nodes have it to go on, so run {}{check}; then stop all nodes, move their folders `store` away, run {}, \
-         and start them ({} shows how to restore onto other machines)",
+        "too few nodes have it to go on, so run {}{check}; then stop all nodes, run {}, with --through if they are on other machines, and start them",
         saves.join(" and "),
-        RemedyCommand::RestoreOwnState {
-            from,
-            nodes: &nodes
-        },
-        RemedyCommand::RestoreHelp
+        RemedyCommand::RestoreOwnState { from }
     )
 }
 

@@ -41,11 +41,18 @@ pub(super) fn findings(examined: &Examination<'_>) -> Vec<Finding> {
     leader.into_iter().chain(members).collect()
 }
 
+fn restore_from_survivor(examined: &Examination<'_>) -> String {
+    let command = RemedyCommand::RestoreSurvivor {
+        id: examined.status.node_id.0,
+    };
+    format!("stop all nodes, and run {command}, with --through if they are on other machines")
+}
+
 fn no_leader(examined: &Examination<'_>) -> Option<Finding> {
     let since = examined.status.leaderless_since?.timestamp();
     let remedy = format!(
-        "bring back more than half of the voting nodes; if their disks are lost for good, see {}",
-        RemedyCommand::RestoreHelp
+        "bring back more than half of the voting nodes; if their disks are lost for good, {}",
+        restore_from_survivor(examined)
     );
     let voters = examined.status.members.iter();
     let distrusted: Vec<_> = voters
@@ -197,10 +204,7 @@ fn api_fault(examined: &Examination<'_>, member: &Member) -> Option<Finding> {
                     "it has missed a restore; stop it, {}",
                     replacement(member.id.0, examined.unused_id)
                 ),
-                None => format!(
-                    "restore all nodes again with one plan; see --plan in {}",
-                    RemedyCommand::RestoreHelp
-                ),
+                None => restore_from_survivor(examined),
             },
         ),
         ApiFault::OtherNode => Finding::new(

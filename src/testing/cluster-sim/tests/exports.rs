@@ -50,7 +50,7 @@ fn copies(table: Table, value: &[u8]) -> Vec<String> {
         Table::Electorates | Table::SharedElectorates | Table::ElectorateParts => {
             [".ann", ".bob", ".absent"].map(str::to_owned).into()
         }
-        Table::Proposals | Table::Closings | Table::Rounds => {
+        Table::Proposals | Table::Closings | Table::Tallies | Table::Rounds => {
             vec!["Roof".to_owned(), "approved".to_owned()]
         }
         // These repeat the tables above, or serve only a running cluster.

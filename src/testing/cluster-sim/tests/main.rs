@@ -19,6 +19,7 @@ mod leadership;
 mod liars;
 mod lost_files;
 mod meetings;
+mod restores;
 mod results;
 mod secret_votes;
 mod seeds;

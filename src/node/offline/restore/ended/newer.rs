@@ -1,25 +1,22 @@
-//! Reads the data from after a snapshot: a stopped node's folder, another snapshot, or an export of the audit log.
+//! Reads the data from after a snapshot: another snapshot, or an export of the audit log.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs::File;
 use std::io::{BufRead, BufReader};
-use std::ops::ControlFlow;
-use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::path::Path;
 
-use aegis_config::Config;
 use aegis_crypto::Digest;
+use aegis_ledger::duties::LaterRows;
 use aegis_ledger::{
-    Archive, ArchiveError, AuditEntry, CoreRecord, ErasureNo, ErasureRecord, ErasureSubject,
-    Genesis, ProposalNo, ProposalRecord, Record, ScanOrder, SpaceId, Table, WithoutSpaces, query,
+    Archive, ArchiveError, AuditEntry, ClosingRecord, CoreRecord, ErasureNo, ErasureRecord,
+    ErasureSubject, Genesis, LedgerTime, Outcome, ProposalNo, ProposalRecord, Record, SpaceId,
+    Table, WithoutSpaces, query,
 };
-use aegis_storage::{BadSnapshot, SnapshotReader, Store, StoreOptions};
-use anyhow::{Context as _, Result, bail, ensure};
+use aegis_storage::{BadSnapshot, SnapshotReader};
+use anyhow::{Context as _, Result, ensure};
 
-use super::tables::{CopiedTables, States, Treatment, rows, treatment};
+use super::tables::{CopiedTables, States, rows};
 use super::{LaterChanges, approvals, audit, decided, number, rights, spaces};
-use crate::offline::members;
-use crate::offline::members::SavedMember;
 use crate::offline::restore::proposals::is_cancelled;
 
 /// The operations whose effects no comparison of tables shows. A restore lists them from the audit log.
@@ -47,40 +44,57 @@ pub(in crate::offline::restore) enum NewerData {
 pub(in crate::offline::restore) struct LaterState {
     tables: CopiedTables,
     cancelled: BTreeSet<ProposalNo>,
-    /// Hashes of the audit entries, in order.
-    audit: Vec<Digest>,
-    /// The audit entries of the operations in [`UNCOMPARED`].
+    /// The hash of the last audit entry whose number the snapshot has too.
+    shared_audit_head: Option<Digest>,
+    /// The later audit entries of the operations in [`UNCOMPARED`].
     uncompared: Vec<AuditEntry>,
-    /// Orders to erase texts.
-    erased: Vec<(ErasureNo, ErasureRecord)>,
-    core: CoreRecord,
+    decisions: Vec<String>,
+    counts: BTreeMap<String, u64>,
+    pub(in crate::offline::restore) erased: Vec<(ErasureNo, ErasureRecord)>,
+    pub(in crate::offline::restore) core: CoreRecord,
 }
 
 impl LaterState {
+    /// Takes the next row. `before` is the snapshot.
     pub(super) fn take(
         &mut self,
-        table: Table,
-        key: &[u8],
-        value: &[u8],
+        (table, key, value): (Table, &[u8], &[u8]),
+        before: &dyn Archive,
     ) -> Result<(), ArchiveError> {
-        if matches!(treatment(table), Treatment::Compared | Treatment::Named(_)) {
+        let (is_compared, counted) = match table.restore() {
+            LaterRows::Compared | LaterRows::Named(_) => (true, None),
+            LaterRows::ComparedAndCounted(kind) => (true, Some(kind)),
+            LaterRows::Counted(kind) => (false, Some(kind)),
+            LaterRows::Implied => return Ok(()),
+        };
+        if is_compared {
             self.tables.insert(table, key, value);
         }
-        if table == Table::Proposals {
-            let proposal = ProposalRecord::decode(value)?;
-            self.cancelled
-                .extend(is_cancelled(&proposal).then_some(proposal.no));
-        } else if table == Table::Audit {
-            let entry = AuditEntry::decode(value)?;
-            self.audit.push(entry.hash);
-            if entry.outcome == "ok" && UNCOMPARED.contains(&entry.kind.as_str()) {
-                self.uncompared.push(entry);
+        let is_new = before.get(table, key)?.is_none();
+        if let Some(kind) = counted.filter(|_| is_new) {
+            *self.counts.entry(kind.to_owned()).or_default() += 1;
+        }
+        match table {
+            Table::Proposals => {
+                let proposal = ProposalRecord::decode(value)?;
+                self.cancelled
+                    .extend(is_cancelled(&proposal).then_some(proposal.no));
             }
-        } else if table == Table::Erasures {
-            self.erased
-                .push((ErasureNo(number(key)?), ErasureRecord::decode(value)?));
-        } else if table == Table::Core {
-            self.core = CoreRecord::decode(value)?;
+            Table::Audit if is_new => {
+                let entry = AuditEntry::decode(value)?;
+                if entry.outcome == "ok" && UNCOMPARED.contains(&entry.kind.as_str()) {
+                    self.uncompared.push(entry);
+                }
+            }
+            Table::Audit => self.shared_audit_head = Some(AuditEntry::decode(value)?.hash),
+            Table::Closings if is_new => self
+                .decisions
+                .extend(lost_decision(&ClosingRecord::decode(value)?, before)?),
+            Table::Erasures => self
+                .erased
+                .push((ErasureNo(number(key)?), ErasureRecord::decode(value)?)),
+            Table::Core => self.core = CoreRecord::decode(value)?,
+            _ => {}
         }
         Ok(())
     }
@@ -116,13 +130,11 @@ impl LaterState {
         approvals::compare(states, core.level, found)?;
         spaces::compare(states, found)?;
         decided::compare(states, genesis, found)?;
-        let later = self
-            .uncompared
-            .iter()
-            .filter(|it| it.seq >= core.audit_entries);
-        found.left.extend(audit::listed(later));
+        found.left.extend(audit::listed(self.uncompared.iter()));
+        found.decisions.clone_from(&self.decisions);
+        found.counts.clone_from(&self.counts);
         for table in Table::ALL {
-            if let Treatment::Named(words) = treatment(table)
+            if let LaterRows::Named(words) = table.restore()
                 && rows(before, table)? != rows(after, table)?
             {
                 found.left.push(words.to_owned());
@@ -132,51 +144,28 @@ impl LaterState {
     }
 }
 
-/// Returns the data folder, whether the operator has named it or the node's folder around it.
-pub(in crate::offline::restore) fn store_folder(path: &Path) -> PathBuf {
-    // A configuration that cannot be read only means that the folder is taken for the data folder itself.
-    let configured = Config::load_file(&path.join("node.toml")).map(|config| config.storage.dir);
-    let mut inner = std::iter::once(path.join("store")).chain(configured);
-    inner
-        .find(|dir| dir.is_dir())
-        .unwrap_or_else(|| path.into())
-}
-
-fn open_folder(dir: &Path) -> Result<Store> {
-    let options = StoreOptions {
-        // If the folder is damaged, this command fails with an error. No node runs here that would have to stop.
-        on_fatal: Arc::new(|_| {}),
-        ballast_bytes: 0,
-        ..StoreOptions::default()
+/// Returns `None` for a cancellation, which the restore repeats.
+fn lost_decision(
+    closing: &ClosingRecord,
+    before: &dyn Archive,
+) -> Result<Option<String>, ArchiveError> {
+    let fate = match query::proposal(before, closing.proposal)? {
+        Some(_) => "it can now get another outcome",
+        None => "the proposal is lost too",
     };
-    Store::open(dir, &options)
-        .with_context(|| format!("cannot read the data folder {}", dir.display()))
-}
-
-/// Returns the members that a folder or a snapshot shows, or `None` for another file.
-pub fn members_in(path: &Path) -> Result<Option<Vec<SavedMember>>> {
-    let applied = if path.is_dir() {
-        open_folder(&store_folder(path))?.view().applied()?
-    } else {
-        let file = File::open(path).with_context(|| format!("cannot read {}", path.display()))?;
-        // `NewerData::read` explains why a file is no snapshot.
-        SnapshotReader::new(file)
-            .ok()
-            .map(|it| it.header().applied.clone())
-    };
-    applied.as_ref().map(members::at).transpose()
+    let (no, outcome, at) = (
+        closing.proposal,
+        closing.outcome.as_str(),
+        closing.at.rfc3339(),
+    );
+    Ok((closing.outcome != Outcome::Cancelled).then(|| format!("{no}: {outcome} at {at}; {fate}")))
 }
 
 impl NewerData {
-    /// Reads the data folder of a stopped node, a snapshot, or an export of the audit log.
-    pub(in crate::offline::restore) fn read(path: &Path) -> Result<Self> {
-        if path.is_dir() {
-            return Self::of_folder(&store_folder(path));
-        }
-
+    pub(in crate::offline::restore) fn read(path: &Path, before: &dyn Archive) -> Result<Self> {
         let open = || File::open(path).with_context(|| format!("cannot read {}", path.display()));
         match SnapshotReader::new(open()?) {
-            Ok(reader) => Self::of_snapshot(reader)
+            Ok(reader) => Self::of_snapshot(reader, before)
                 .with_context(|| format!("{} is not a complete snapshot", path.display())),
             Err(error)
                 if let Some(advice) = crate::offline::packing::how_to_unpack(path, &error) =>
@@ -195,30 +184,11 @@ impl NewerData {
         }
     }
 
-    fn of_folder(dir: &Path) -> Result<Self> {
-        let store = open_folder(dir)?;
-
-        let (view, mut state) = (store.view(), LaterState::default());
-        let tables = Table::ALL.into_iter();
-        for table in tables.filter(|table| treatment(*table) != Treatment::History) {
-            let mut taken = Ok(());
-            view.scan(table, &[], None, ScanOrder::Ascending, &mut |key, value| {
-                taken = state.take(table, key, value);
-                match taken {
-                    Ok(()) => ControlFlow::Continue(()),
-                    Err(_) => ControlFlow::Break(()),
-                }
-            })?;
-            taken?;
-        }
-        Ok(Self::State(Box::new(state)))
-    }
-
-    fn of_snapshot(reader: SnapshotReader<File>) -> Result<Self> {
+    fn of_snapshot(reader: SnapshotReader<File>, before: &dyn Archive) -> Result<Self> {
         let mut state = LaterState::default();
         reader.read::<anyhow::Error>(|chunk| {
             for record in chunk.records() {
-                state.take(record.table, record.key, record.value)?;
+                state.take((record.table, record.key, record.value), before)?;
             }
             Ok(())
         })?;
@@ -231,38 +201,28 @@ impl NewerData {
         Ok(Self::Audit(entries))
     }
 
-    /// The greatest number that a proposal or a token has, as far as this data shows it.
-    pub(in crate::offline::restore) fn greatest_number(&self) -> u64 {
+    /// Returns the time of the last entry.
+    pub(in crate::offline::restore) fn time(&self) -> LedgerTime {
         match self {
-            Self::State(state) => state.core.proposals.max(state.core.tokens),
-            Self::Audit(_) => 0,
+            Self::State(state) => state.core.time,
+            Self::Audit(entries) => entries.last().map_or(LedgerTime(0), |entry| entry.time),
         }
     }
 
-    /// Returns the number of restores that this data records. An export of the audit log records none.
-    pub(in crate::offline::restore) fn restores(&self) -> u64 {
-        match self {
-            Self::State(state) => state.core.restores.into(),
-            Self::Audit(_) => 0,
-        }
+    /// Returns false for the data of a restore whose nodes have not started.
+    pub(in crate::offline::restore) fn has_run(&self) -> bool {
+        !matches!(self, Self::State(state) if state.core.is_restored)
     }
 
-    /// Returns the orders to erase texts, as far as this data shows them.
-    pub(in crate::offline::restore) fn erased(&self) -> &[(ErasureNo, ErasureRecord)] {
+    pub(in crate::offline::restore) fn continues(&self, snapshot: &CoreRecord) -> bool {
+        let Some(last) = snapshot.audit_entries.checked_sub(1) else {
+            return true;
+        };
         match self {
-            Self::State(state) => &state.erased,
-            Self::Audit(_) => &[],
-        }
-    }
-
-    /// The hash of an audit entry; `None` if this data does not have the entry.
-    fn audit_hash(&self, seq: u64) -> Option<Digest> {
-        match self {
-            Self::State(state) => state.audit.get(usize::try_from(seq).ok()?).copied(),
-            Self::Audit(entries) => {
-                let entry = entries.iter().find(|entry| entry.seq == seq)?;
-                Some(entry.hash)
-            }
+            Self::State(state) => state.shared_audit_head == Some(snapshot.audit_head),
+            Self::Audit(entries) => entries
+                .iter()
+                .any(|it| (it.seq, it.hash) == (last, snapshot.audit_head)),
         }
     }
 
@@ -275,13 +235,6 @@ impl NewerData {
         undecided: &[ProposalNo],
     ) -> Result<LaterChanges> {
         let core = &query::core(before)?;
-        if let Some(last) = core.audit_entries.checked_sub(1)
-            && self.audit_hash(last) != Some(core.audit_head)
-        {
-            bail!(
-                "it does not continue the history of the snapshot: it is older, or of another cluster"
-            );
-        }
         let mut found = LaterChanges::default();
         match self {
             Self::State(state) => state.compare(before, genesis, &mut found)?,

@@ -1,0 +1,357 @@
+//! Restores all nodes: those that are still on their machines get new data, and the others are created.
+
+use std::path::PathBuf;
+use std::slice;
+
+use aegis_answers::RemedyCommand;
+use aegis_crypto::{Jwk, SeatCount};
+use aegis_ledger::{Genesis, Level};
+use aegis_node::folder::{ClusterFolder, NodePlan, SeatKey, StoreFolder};
+use aegis_node::offline::{RestorePlan, SavedMember};
+use serde::Serialize;
+use serde_json::json;
+
+use super::seats::{self, LostSeat};
+use super::site::{NodeSite, PlannedData};
+use super::sources::RestoreSources;
+use super::successors::Successors;
+use super::survey::survey;
+use super::{RestoreArgs, report};
+use crate::connection::context::Context;
+use crate::operator::backup_paths::settings_file;
+use crate::operator::init::show_start;
+use crate::operator::running;
+use crate::operator::taken_settings::{Succession, TakenSettings};
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::runtime::block_on;
+
+struct ClusterRestore<'a> {
+    args: &'a RestoreArgs,
+    folder: &'a ClusterFolder,
+    genesis: &'a Genesis,
+    sources: RestoreSources,
+    successors: Successors,
+    sites: Vec<NodeSite>,
+    plan: RestorePlan,
+}
+
+/// The folders of the new nodes, which have no data yet and are not in their places.
+struct StagedNodes {
+    dir: PathBuf,
+    nodes: Vec<NodePlan>,
+    settings: TakenSettings,
+    seats: usize,
+    kept_seats: usize,
+    lost_seats: Vec<LostSeat>,
+    seat_keys: Vec<(u64, Jwk)>,
+}
+
+#[derive(Serialize)]
+struct OldData {
+    node: u64,
+    dir: PathBuf,
+    /// The command that deletes it.
+    #[serde(skip)]
+    removal: String,
+}
+
+pub(super) fn run(
+    context: &mut Context<'_>,
+    args: &RestoreArgs,
+    (folder, genesis): (&ClusterFolder, &Genesis),
+    mut sources: RestoreSources,
+) -> Result<(), Failure> {
+    let is_recorded = !sources.old.facts.is_empty() || sources.backup.kept_in.is_none();
+    let (successors, sites) = survey(context, args, folder, &mut sources)?;
+    let (members, keeps_nodes) = (
+        successors.members(),
+        successors.places.iter().any(|it| it.is_kept),
+    );
+    if !is_recorded && !keeps_nodes && sources.members.len() > 1 {
+        let warning = "the backup records no zones and no standbys. If some are missing above, restore with --zone and --standbys.";
+        sources.old.warnings.push(warning.to_owned());
+    }
+    let is_local = args.own.through.is_none();
+    let is_copy = !args.dry_run
+        && (is_local || !keeps_nodes)
+        && runs_elsewhere(context, args, folder, &members)?;
+    let are_elsewhere = !keeps_nodes && !successors.nodes.iter().all(NodePlan::listens_on_loopback);
+    if is_local && are_elsewhere && args.new.hosts.is_empty() && !args.dry_run {
+        return Err(Failure::say(
+            Exit::Usage,
+            "the nodes are on other machines; nothing was changed",
+        )
+        .advise("reach them with --through, or create all nodes here with a --host for each"));
+    }
+    let plan = sources.plan(
+        &mut context.console,
+        (genesis, Level::OFFERED),
+        &members,
+        slice::from_ref(folder),
+    )?;
+    let mut restore = ClusterRestore {
+        args,
+        folder,
+        genesis,
+        sources,
+        successors,
+        sites,
+        plan,
+    };
+    let staged = restore.stage(context)?;
+    restore.announce(context, &staged);
+    if args.dry_run {
+        context
+            .console
+            .line("\nThe backup can be restored. This was a dry run, and nothing was changed.");
+        return restore.show_json(context, &staged, &[]);
+    }
+    if keeps_nodes
+        && !context
+            .console
+            .confirm_if_typed("Move the data of these nodes aside, and restore?")?
+    {
+        return Err(Failure::not_confirmed("--yes"));
+    }
+    let result = &restore.plan.result;
+    folder.restore_public_files()?;
+    if is_copy {
+        context.console.note("note: the cluster still runs on its old hosts, so this is a copy, and the operator's folder is unchanged.");
+    } else {
+        // The first node may start, and give out numbers, before the last one has its data.
+        folder.remember_restore(&staged.nodes, &staged.seat_keys, &members, result)?;
+    }
+    let old_data = restore.deliver(context, &staged).map_err(|failure| {
+        failure.advise(format_args!(
+            "no data is lost. Stop the nodes that have started as incarnation {}, and run this command again",
+            result.incarnation
+        ))
+    })?;
+    restore.conclude(context, &staged, &old_data)
+}
+
+/// Returns true if the cluster has a leader, and shares no address with the restored one.
+fn runs_elsewhere(
+    context: &Context<'_>,
+    args: &RestoreArgs,
+    folder: &ClusterFolder,
+    members: &[SavedMember],
+) -> Result<bool, Failure> {
+    let Ok(running) = block_on(running::ask(context, folder))? else {
+        return Ok(false);
+    };
+    let mut addresses = running.status.members.iter().map(|it| &it.api_address);
+    let is_apart = addresses.all(|address| members.iter().all(|it| it.api_address != *address));
+    if !is_apart && args.new.hosts.is_empty() {
+        let what = format_args!(
+            "node {} still runs; nothing was changed",
+            running.status.node_id
+        );
+        return Err(Failure::say(Exit::Failed, what).advise("stop all nodes, and reach their machines with --through; or try the backup with --dry-run"));
+    }
+    Ok(is_apart && running.status.leader.is_some())
+}
+
+impl ClusterRestore<'_> {
+    fn stage(&mut self, context: &mut Context<'_>) -> Result<StagedNodes, Failure> {
+        let (args, successors) = (self.args, &self.successors);
+        let (mut kept, mut nodes): (Vec<_>, Vec<_>) = successors
+            .nodes
+            .iter()
+            .cloned()
+            .partition(|node| successors.is_kept(node.id));
+        if !args.dry_run || args.own.through.is_none() {
+            args.own.complete(context, &mut nodes)?;
+        }
+        let settings = self.take_settings(&mut nodes)?;
+        // A kept node can hold a seat only if its configuration names a key.
+        kept.retain(|node| node.own_seat_key.is_some());
+        nodes.append(&mut kept);
+        let committee = self
+            .sources
+            .backup
+            .summary
+            .seats
+            .as_deref()
+            .unwrap_or(self.genesis.seats());
+        let seats = seats::assign(committee, &args.new.seat_keys, &mut nodes)?;
+        nodes.retain(|node| !successors.is_kept(node.id));
+        let (dir, seat_keys) = (
+            self.sources.scratch.new_folder()?,
+            seats.keys.iter().map(SeatKey::public).collect(),
+        );
+        self.folder.add_nodes(
+            &dir,
+            &nodes,
+            &successors.founders(),
+            seats.keys,
+            StoreFolder::LeaveOut,
+        )?;
+        Ok(StagedNodes {
+            dir,
+            nodes,
+            settings,
+            seats: committee.len(),
+            kept_seats: seats.kept,
+            lost_seats: seats.lost,
+            seat_keys,
+        })
+    }
+
+    fn take_settings(&self, nodes: &mut [NodePlan]) -> Result<TakenSettings, Failure> {
+        let backup = &self.sources.backup;
+        let unknown_because = match backup.summary.backup {
+            Some(_) => format!("{} has none", backup.name),
+            None => format!(
+                "{} is missing or has none.\nOlder versions record no settings. Otherwise put all files of the backup beside the snapshot, under their names:\nwithout them, erased texts come back too",
+                settings_file(&backup.snapshot).display()
+            ),
+        };
+        let members = &backup.summary.members;
+        let succession = Succession {
+            old: &self.sources.old,
+            members,
+            predecessors: &self.successors.predecessors(),
+            unknown_because: &unknown_because,
+        };
+        let mut settings = succession.hand_over(self.folder, nodes)?;
+        for id in nodes.iter().map(|node| node.id) {
+            if members.iter().all(|old| old.id != id) && members.iter().any(|old| old.id > id) {
+                settings.warn(format!(
+                    "node {id} had been removed, but its certificate is valid for the new node {id}. If its key may have been \
+                     stolen,\nreplace the authority: aegis init --renew-authority"
+                ));
+            }
+        }
+        Ok(settings)
+    }
+
+    /// Says what the restore will do, in the same words for a dry run.
+    fn announce(&self, context: &mut Context<'_>, staged: &StagedNodes) {
+        let backup = &self.sources.backup;
+        context.console.line(format_args!(
+            "{} returns to {}, whose last write was at {}. Later changes are lost.\n{}\n{}",
+            self.genesis.name(),
+            backup.name,
+            backup.summary.last_write_at,
+            report::ended_text(&self.plan.result),
+            self.successors.text(),
+        ));
+        if !staged.lost_seats.is_empty() {
+            context.console.line(format_args!(
+                "These nodes have the keys of {} of the committee's {} seats.",
+                staged.kept_seats, staged.seats
+            ));
+        }
+        staged.settings.show(context);
+    }
+
+    /// New nodes come last, since those that wait start at once.
+    fn deliver(
+        &self,
+        context: &mut Context<'_>,
+        staged: &StagedNodes,
+    ) -> Result<Vec<OldData>, Failure> {
+        let (data, mut old_data) = (
+            PlannedData {
+                plan: &self.plan,
+                files: self.sources.files(),
+            },
+            Vec::new(),
+        );
+        let mut order = Vec::from_iter(self.successors.nodes.iter().zip(&self.sites));
+        order.sort_by_key(|(node, _)| !self.successors.is_kept(node.id));
+        for (node, site) in order {
+            let dir = staged.dir.join(node.name());
+            let replaced = match self.successors.is_kept(node.id) {
+                true => site.give_data(&mut context.console, data, node.id, &dir)?,
+                false => site.give_node(&mut context.console, data, &dir)?,
+            };
+            if let Some(warning) = replaced.warning {
+                context
+                    .console
+                    .warn(format_args!("node {}: {}", node.id, plain(&warning)));
+            }
+            old_data.extend(replaced.old_data.into_iter().map(|dir| {
+                let command = RemedyCommand::RemoveFolder {
+                    path: &plain(&dir.to_string_lossy()),
+                }
+                .line();
+                OldData {
+                    node: node.id,
+                    removal: format!("{command}  # node {}{}", node.id, site.on_host()),
+                    dir,
+                }
+            }));
+        }
+        Ok(old_data)
+    }
+
+    fn conclude(
+        &self,
+        context: &mut Context<'_>,
+        staged: &StagedNodes,
+        old_data: &[OldData],
+    ) -> Result<(), Failure> {
+        let (console, result) = (&mut context.console, &self.plan.result);
+        console.line(format_args!(
+            "\nRestored {} up to index {} as incarnation {}. The restored nodes refuse the old ones.",
+            self.genesis.name(), result.index, result.incarnation
+        ));
+        if let Some(seats) = SeatCount::new(staged.seats).filter(|_| !staged.lost_seats.is_empty())
+        {
+            console.line(seats::lost_seats_text(
+                seats,
+                staged.kept_seats,
+                &staged.lost_seats,
+            ));
+        }
+        if !old_data.is_empty() {
+            console.line("\nThe old data was moved aside. Erasures do not reach it, so delete it when the cluster works:");
+            old_data
+                .iter()
+                .for_each(|old| console.line(format_args!("  {}", old.removal)));
+        }
+        let nodes = self.successors.nodes.iter().map(|node| {
+            staged
+                .nodes
+                .iter()
+                .find(|new| new.id == node.id)
+                .unwrap_or(node)
+                .clone()
+        });
+        show_start(context, self.folder, &Vec::from_iter(nodes));
+        self.show_json(context, staged, old_data)
+    }
+
+    fn show_json(
+        &self,
+        context: &mut Context<'_>,
+        staged: &StagedNodes,
+        old_data: &[OldData],
+    ) -> Result<(), Failure> {
+        let mut result = json!(self.plan.result);
+        let configs = self
+            .successors
+            .nodes
+            .iter()
+            .map(|node| self.folder.node_config(node.id));
+        // The new keys of a dry run are thrown away.
+        let new_keys = Vec::from_iter(staged.lost_seats.iter().filter(|_| !self.args.dry_run));
+        for (name, value) in [
+            ("cluster_id", json!(self.genesis.cluster_id())),
+            ("configs", json!(Vec::from_iter(configs))),
+            ("seats", json!(staged.seats)),
+            ("seat_keys", json!(staged.kept_seats)),
+            ("new_seat_keys", json!(new_keys)),
+            ("nodes", json!(self.successors.places)),
+            ("settings", json!(staged.settings)),
+            ("old_data", json!(old_data)),
+            ("dry_run", json!(self.args.dry_run)),
+        ] {
+            result[name] = value;
+        }
+        context.console.json(&result)
+    }
+}

@@ -1,0 +1,68 @@
+//! A hidden folder for the files that a restore needs while it runs. The next restore removes that of a killed one.
+
+use std::fs::{self, File, Permissions};
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::{Path, PathBuf};
+use std::{env, io};
+
+use aegis_files::secret;
+use tempfile::TempDir;
+
+use crate::terminal::failure::Failure;
+
+const PREFIX: &str = ".aegis-restore-";
+
+pub(super) struct ScratchFolder {
+    parent: PathBuf,
+    /// The folder and its lock, once it is needed.
+    made: Option<(TempDir, File)>,
+    folders: u32,
+}
+
+impl ScratchFolder {
+    /// If nothing can be written in `parent`, the system's temporary folder is used.
+    pub(super) fn inside(parent: &Path) -> Self {
+        Self {
+            parent: parent.to_owned(),
+            made: None,
+            folders: 0,
+        }
+    }
+
+    pub(super) fn new_folder(&mut self) -> Result<PathBuf, Failure> {
+        let (root, _) = match &mut self.made {
+            Some(made) => made,
+            none => {
+                let made = create(&self.parent)
+                    .or_else(|error| create(&env::temp_dir()).map_err(|_| error));
+                none.insert(made.map_err(Failure::context(format!(
+                    "cannot create a folder in {}",
+                    self.parent.display()
+                )))?)
+            }
+        };
+        self.folders += 1;
+        let folder = root.path().join(self.folders.to_string());
+        secret::create_folder(&folder).map_err(Failure::failed)?;
+        Ok(folder)
+    }
+}
+
+fn create(parent: &Path) -> io::Result<(TempDir, File)> {
+    for entry in fs::read_dir(parent)? {
+        let entry = entry?;
+        // Folders of other users cannot be opened, and are skipped.
+        if entry.file_name().to_string_lossy().starts_with(PREFIX)
+            && File::open(entry.path()).is_ok_and(|it| it.try_lock().is_ok())
+        {
+            fs::remove_dir_all(entry.path())?;
+        }
+    }
+    let folder = tempfile::Builder::new()
+        .prefix(PREFIX)
+        .permissions(Permissions::from_mode(0o700))
+        .tempdir_in(parent)?;
+    let lock = File::open(folder.path())?;
+    lock.lock_shared()?;
+    Ok((folder, lock))
+}

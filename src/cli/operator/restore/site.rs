@@ -1,0 +1,183 @@
+//! The folder of a node, on this machine or on its own.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use aegis_files::secret;
+use aegis_node::folder::{CONFIG, ClusterFolder, ConfiguredNode, FolderState, ReplacedData};
+use aegis_node::offline::{RestorePlan, RestoredFiles, StoredData, back_up_folder};
+use serde::de::IgnoredAny;
+
+use super::backup::OpenedBackup;
+use super::scratch::ScratchFolder;
+use crate::connection::context::Context;
+use crate::operator::through::{RemoteAnswer, RemoteFolder};
+use crate::terminal::console::{Console, plain};
+use crate::terminal::failure::{Exit, Failure};
+
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum NodeSite {
+    Local(PathBuf),
+    Remote(RemoteFolder),
+}
+
+impl NodeSite {
+    pub(super) fn of(
+        through: Option<&str>,
+        folder: &ClusterFolder,
+        id: u64,
+        host: &str,
+    ) -> Result<Self, Failure> {
+        Ok(match through {
+            Some(through) => Self::Remote(RemoteFolder::new(through, host)?),
+            None => Self::Local(folder.node(id)),
+        })
+    }
+
+    pub(super) fn name(&self) -> String {
+        match self {
+            Self::Local(dir) => dir.display().to_string(),
+            Self::Remote(remote) => remote.host.clone(),
+        }
+    }
+
+    /// Returns the words that follow a path of this site in a message.
+    pub(super) fn on_host(&self) -> String {
+        match self {
+            Self::Local(_) => String::new(),
+            Self::Remote(remote) => format!(" on {}", remote.host),
+        }
+    }
+
+    pub(super) fn ask_state(&self) -> RemoteAnswer<FolderState> {
+        match self {
+            Self::Local(dir) if !dir.exists() => Ok(Ok(FolderState::default())),
+            Self::Local(dir) => Ok(FolderState::read(dir, ConfiguredNode::load_file)
+                .map_err(|error| format!("{error:#}"))),
+            Self::Remote(remote) => remote.state(),
+        }
+    }
+
+    /// Fails if a node runs there, unless it `may_run`. A remote one gets `--timeout` to stop.
+    pub(super) fn state(
+        &self,
+        context: &mut Context<'_>,
+        may_run: bool,
+    ) -> Result<FolderState, Failure> {
+        let attempt = || {
+            Ok(self.ask_state()?.and_then(|state| match &state.node {
+                Some(node) if node.is_running && !may_run => {
+                    Err(format!("node {} still runs, so stop it", node.id))
+                }
+                _ => Ok(state),
+            }))
+        };
+        match self {
+            Self::Remote(remote) => remote.wait_for(context, attempt),
+            Self::Local(_) => attempt()?.map_err(|reason| {
+                Failure::say(
+                    Exit::Failed,
+                    format_args!("{}: {reason}; nothing was changed", self.name()),
+                )
+            }),
+        }
+    }
+
+    pub(super) fn fetch(
+        &self,
+        console: &mut Console,
+        scratch: &mut ScratchFolder,
+        data: &StoredData,
+    ) -> Result<OpenedBackup, Failure> {
+        let name = format!(
+            "node {} ({}{})",
+            data.node,
+            plain(&data.dir.to_string_lossy()),
+            self.on_host()
+        );
+        OpenedBackup::of_node(console, scratch, name, |to| match self {
+            Self::Local(_) => back_up_folder(&data.dir, to).map_err(Failure::failed),
+            Self::Remote(remote) => remote.receive(&format!("backup {}", data.position.index), to),
+        })
+    }
+
+    /// Gives the node `id` that is there its new data. `staged` is a free path on this machine.
+    pub(super) fn give_data(
+        &self,
+        console: &mut Console,
+        data: PlannedData<'_>,
+        id: u64,
+        staged: &Path,
+    ) -> Result<ReplacedData, Failure> {
+        match self {
+            Self::Local(dir) => data.install_in(console, dir),
+            Self::Remote(remote) => {
+                data.create(console, id, staged).map_err(Failure::failed)?;
+                deliver(console, remote, "take-data", staged)
+            }
+        }
+    }
+
+    /// Completes the folder of a new node with its data, and moves it there.
+    pub(super) fn give_node(
+        &self,
+        console: &mut Console,
+        data: PlannedData<'_>,
+        staged: &Path,
+    ) -> Result<ReplacedData, Failure> {
+        let replaced = data.install_in(console, staged)?;
+        match self {
+            Self::Local(dir) => {
+                let moved = fs::rename(staged, dir).and_then(|()| secret::sync_parent(dir));
+                moved.map_err(Failure::context(format!("cannot create {}", dir.display())))?;
+            }
+            Self::Remote(remote) => _ = deliver::<IgnoredAny>(console, remote, "take", staged)?,
+        }
+        Ok(replaced)
+    }
+}
+
+fn deliver<T: serde::de::DeserializeOwned>(
+    console: &mut Console,
+    remote: &RemoteFolder,
+    command: &str,
+    dir: &Path,
+) -> Result<T, Failure> {
+    let answer = console.counting(&format!("sending to {}:", remote.host), |progress| {
+        remote.send(command, dir, progress)
+    })?;
+    fs::remove_dir_all(dir)
+        .map_err(Failure::context(format!("cannot remove {}", dir.display())))?;
+    Ok(answer)
+}
+
+/// Everything from which the data of a node is created.
+#[derive(Clone, Copy)]
+pub(super) struct PlannedData<'a> {
+    pub(super) plan: &'a RestorePlan,
+    pub(super) files: RestoredFiles<'a>,
+}
+
+impl PlannedData<'_> {
+    fn create(self, console: &mut Console, id: u64, dir: &Path) -> anyhow::Result<()> {
+        console.counting(&format!("restoring node {id}:"), |progress| {
+            self.plan.create_data(self.files, id, dir, progress)
+        })
+    }
+
+    pub(super) fn install(
+        self,
+        console: &mut Console,
+        node: &ConfiguredNode,
+    ) -> Result<ReplacedData, Failure> {
+        node.replace_data(|dir| self.create(console, node.config.node.id, dir))
+            .map_err(Failure::failed)
+    }
+
+    fn install_in(self, console: &mut Console, dir: &Path) -> Result<ReplacedData, Failure> {
+        self.install(
+            console,
+            &ConfiguredNode::load_file(&dir.join(CONFIG)).map_err(Failure::failed)?,
+        )
+    }
+}

@@ -1,0 +1,236 @@
+//! Collects the backup and all newer data, and makes the plan from them. Every kind of restore goes through here.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use aegis_files::secret;
+use aegis_ledger::{Genesis, Level};
+use aegis_node::folder::ClusterFolder;
+use aegis_node::offline::{
+    DataPosition, NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember,
+    SnapshotSummary, position_of, restores_before,
+};
+use clap::Args;
+
+use super::backup::OpenedBackup;
+use super::scratch::ScratchFolder;
+use crate::operator::backup_paths::drafts_file;
+use crate::operator::old_nodes::OldNodes;
+use crate::terminal::console::Console;
+use crate::terminal::failure::Failure;
+
+#[derive(Debug, Args)]
+pub(super) struct SourceArgs {
+    /// Further data from after the backup: a stopped node's folder, another backup, or a file from `aegis audit export`
+    ///
+    /// The restore repeats the erasures, revocations and stricter rules that it shows.
+    #[arg(long, value_name = "PATH", hide_short_help = true)]
+    newer: Option<PathBuf>,
+    /// Take no later changes from the nodes' data and from other backups, as after a node has lied
+    ///
+    /// The lists of erased texts beside the backup, and --newer, still count.
+    #[arg(long, hide_short_help = true)]
+    pub(super) only_backup: bool,
+    /// The file with drafts, comments and shared state; by default that of the backup
+    #[arg(long, value_name = "FILE", hide_short_help = true)]
+    drafts: Option<PathBuf>,
+}
+
+pub(super) struct RestoreSources {
+    pub(super) scratch: ScratchFolder,
+    pub(super) backup: OpenedBackup,
+    pub(super) old: OldNodes,
+    /// The members that `--newer` shows, or else the backup.
+    pub(super) members: Vec<SavedMember>,
+    /// The summaries of all newer data, apart from an export of the audit log.
+    pub(super) later: Vec<SnapshotSummary>,
+    newer: Vec<NewerSource>,
+    drafts: Option<PathBuf>,
+    lists: BTreeSet<PathBuf>,
+}
+
+impl RestoreSources {
+    pub(super) fn new(
+        console: &mut Console,
+        scratch: ScratchFolder,
+        backup: OpenedBackup,
+        args: &SourceArgs,
+        mut old: OldNodes,
+    ) -> Result<Self, Failure> {
+        let cluster = backup.summary.cluster_id;
+        old.add_backup(&backup.snapshot, cluster)?;
+        old.add_configs(&backup.config, cluster)?;
+        old.warnings.extend(backup.warnings());
+        let beside = Some(drafts_file(&backup.snapshot)).filter(|file| file.exists());
+        let named = [&args.drafts, &args.newer]
+            .into_iter()
+            .flatten()
+            .filter(|path| path.is_file());
+        let mut sources = Self {
+            members: backup.summary.members.clone(),
+            later: Vec::new(),
+            newer: Vec::new(),
+            drafts: args.drafts.clone().or(beside),
+            lists: backup
+                .lists()
+                .chain(named.map(|file| secret::parent(file).to_owned()))
+                .collect(),
+            scratch,
+            backup,
+            old,
+        };
+        if let Some(path) = &args.newer {
+            sources.add_named(console, path)?;
+        }
+        if let Some(folder) = &sources.backup.kept_in {
+            sources.old.add_newest_in(folder, &sources.backup.summary)?;
+        }
+        Ok(sources)
+    }
+
+    fn add_named(&mut self, console: &mut Console, path: &Path) -> Result<(), Failure> {
+        if !path.is_dir() && position_of(path).is_none() {
+            let name = path.display().to_string();
+            self.newer.push(NewerSource {
+                path: path.to_owned(),
+                name,
+                is_required: true,
+                is_final: true,
+            });
+            return Ok(());
+        }
+        let newer = OpenedBackup::open(console, &mut self.scratch, path)?;
+        self.members.clone_from(&newer.summary.members);
+        self.add(newer, true)
+    }
+
+    fn add(&mut self, newer: OpenedBackup, is_required: bool) -> Result<(), Failure> {
+        let cluster = self.backup.summary.cluster_id;
+        self.old.add_later(&newer.snapshot, &newer.name, cluster)?;
+        self.old.add_configs(&newer.config, cluster)?;
+        self.old.restores = self.old.restores.max(restores_before(newer.summary.index));
+        self.lists.extend(newer.lists());
+        let is_final = is_required || newer.kept_in.is_none();
+        let at = self
+            .later
+            .partition_point(|it| it.index <= newer.summary.index);
+        self.newer.insert(
+            at,
+            NewerSource {
+                path: newer.snapshot,
+                name: newer.name,
+                is_required,
+                is_final,
+            },
+        );
+        self.later.insert(at, newer.summary);
+        Ok(())
+    }
+
+    /// Adds the newer backups in the folder of this one.
+    pub(super) fn add_backups(&mut self, console: &mut Console) -> Result<(), Failure> {
+        let Some(folder) = &self.backup.kept_in else {
+            return Ok(());
+        };
+        let entries = fs::read_dir(folder).and_then(Iterator::collect::<Result<Vec<_>, _>>);
+        let entries = entries.map_err(Failure::context(format!(
+            "cannot list {}",
+            folder.display()
+        )))?;
+        // Unfinished downloads are hidden.
+        let shown = entries
+            .iter()
+            .filter(|it| !it.file_name().to_string_lossy().starts_with('.'));
+        let files =
+            BTreeSet::from_iter(shown.map(fs::DirEntry::path).filter(|path| path.is_file()));
+        let found = files
+            .into_iter()
+            .filter_map(|file| Some((position_of(&file)?, file)));
+        let found = found
+            .filter(|(position, _)| position.index > self.backup.summary.index)
+            .collect();
+        self.add_newest(found, |scratch, file| {
+            OpenedBackup::open(console, scratch, file)
+        });
+        Ok(())
+    }
+
+    /// Adds the newest data of each incarnation that can be read. Damaged data must not stop a restore.
+    pub(super) fn add_newest<T>(
+        &mut self,
+        mut found: Vec<(DataPosition, T)>,
+        mut open: impl FnMut(&mut ScratchFolder, &T) -> Result<OpenedBackup, Failure>,
+    ) {
+        let SnapshotSummary {
+            cluster_id, index, ..
+        } = self.backup.summary;
+        // Drafts change without a log entry, so data with the same index can be newer.
+        found.retain(|(position, _)| position.cluster_id == cluster_id && position.index >= index);
+        found.sort_by_key(|(position, _)| Reverse(position.index));
+        let mut added = BTreeSet::new();
+        for (
+            DataPosition {
+                incarnation, index, ..
+            },
+            place,
+        ) in found
+        {
+            if added.contains(&incarnation)
+                || self
+                    .later
+                    .iter()
+                    .any(|it| it.incarnation == incarnation && it.index > index)
+            {
+                continue;
+            }
+            match open(&mut self.scratch, &place).and_then(|newer| self.add(newer, false)) {
+                Ok(()) => _ = added.insert(incarnation),
+                Err(failure) => self
+                    .old
+                    .warnings
+                    .push(format!("some later changes are unknown: {failure}")),
+            }
+        }
+    }
+
+    pub(super) fn files(&self) -> RestoredFiles<'_> {
+        RestoredFiles {
+            snapshot: &self.backup.snapshot,
+            drafts: self.drafts.as_deref(),
+        }
+    }
+
+    /// `known` is the highest level that the nodes support. `folders` are the copies of the cluster's folder.
+    pub(super) fn plan(
+        &mut self,
+        console: &mut Console,
+        (genesis, known): (&Genesis, Level),
+        members: &[SavedMember],
+        folders: &[ClusterFolder],
+    ) -> Result<RestorePlan, Failure> {
+        let (mut restores, mut administrator) = (self.old.restores, None);
+        for folder in folders {
+            restores = restores.max(folder.register()?.restores);
+            administrator = administrator.or(folder.administrator_key()?);
+        }
+        let tables = self.scratch.new_folder()?;
+        let input = RestoreInput {
+            files: self.files(),
+            genesis,
+            members,
+            known,
+            newer: &self.newer,
+            lists: &Vec::from_iter(self.lists.iter().cloned()),
+            administrator: administrator.as_ref(),
+            restores,
+        };
+        let made = console.counting("planning the restore:", |progress| {
+            RestorePlan::make(&input, &tables, progress)
+        });
+        let mut plan = made.map_err(Failure::failed)?;
+        plan.result.knows_the_end |= self.backup.kept_in.is_none();
+        Ok(plan)
+    }
+}

@@ -1,0 +1,196 @@
+//! Finds out which nodes the restored cluster gets, and what their machines still have.
+
+use std::collections::BTreeMap;
+
+use aegis_config::SettingsReport;
+use aegis_node::folder::{ClusterFolder, FolderError, FolderState, split_address};
+use aegis_node::offline::{SavedMember, restores_before};
+
+use super::RestoreArgs;
+use super::site::NodeSite;
+use super::sources::RestoreSources;
+use super::successors::Successors;
+use crate::connection::context::Context;
+use crate::terminal::console::plain;
+use crate::terminal::failure::{Exit, Failure};
+
+/// Returns the nodes with their sites, and adds the data and the settings that it finds to `sources`.
+pub(super) fn survey(
+    context: &mut Context<'_>,
+    args: &RestoreArgs,
+    folder: &ClusterFolder,
+    sources: &mut RestoreSources,
+) -> Result<(Successors, Vec<NodeSite>), Failure> {
+    let (through, register) = (args.own.through.as_deref(), folder.register()?);
+    let members = match args.new.hosts.is_empty() {
+        true => last_members(args, folder, sources)?,
+        false => sources.backup.summary.members.clone(),
+    };
+    let is_same = |id, address: &str| {
+        members
+            .iter()
+            .any(|it| it.id == id && it.api_address == address)
+    };
+    sources.old.add_register(&register, is_same);
+    let mut successors = Successors::plan(&args.new, &members, &sources.old.facts)?;
+    let (mut sites, mut states) = (Vec::new(), Vec::new());
+    for node in &successors.nodes {
+        let site = NodeSite::of(through, folder, node.id, &node.host)?;
+        if sites.contains(&site) {
+            let what = format_args!(
+                "two nodes are on {}, but --through reaches one folder on each host",
+                site.name()
+            );
+            return Err(
+                Failure::say(Exit::Usage, what).advise("give each node a --host of its own")
+            );
+        }
+        // With other hosts, the folders on this machine may be those of a cluster that is meant to stay.
+        let state = match through.is_none() && !args.new.hosts.is_empty() {
+            true => FolderState::default(),
+            false => site
+                .state(context, args.dry_run)
+                .map_err(|failure| name_hosts(failure, &successors, &site))?,
+        };
+        if let (NodeSite::Local(dir), None) = (&site, &state.node)
+            && dir.exists()
+            && !args.dry_run
+        {
+            return Err(FolderError::Occupied(dir.clone()).into());
+        }
+        learn(sources, &site, &state)?;
+        sites.push(site);
+        states.push(state);
+    }
+    let known = members
+        .iter()
+        .map(|it| it.id)
+        .chain(register.nodes.into_keys());
+    successors.keep_present(&states, &members, known.max().unwrap_or(0))?;
+    if !args.sources.only_backup {
+        let found = sites.iter().zip(&states).flat_map(|(site, state)| {
+            state
+                .data
+                .iter()
+                .map(move |data| (data.position, (site, data)))
+        });
+        sources.add_newest(found.collect(), |scratch, (site, data)| {
+            site.fetch(&mut context.console, scratch, data)
+        });
+    }
+    Ok((successors, sites))
+}
+
+fn name_hosts(failure: Failure, successors: &Successors, site: &NodeSite) -> Failure {
+    let NodeSite::Remote(remote) = site else {
+        return failure;
+    };
+    let hosts = successors.nodes.iter().map(|node| {
+        if node.host == remote.host {
+            "NEW"
+        } else {
+            &node.host
+        }
+    });
+    let options = String::from_iter(hosts.map(|host| format!(" --host {}", plain(host))));
+    failure.advise(format_args!(
+        "to use another machine in its place, name all hosts:{options}"
+    ))
+}
+
+fn learn(
+    sources: &mut RestoreSources,
+    site: &NodeSite,
+    state: &FolderState,
+) -> Result<(), Failure> {
+    let (old, cluster, name) = (
+        &mut sources.old,
+        sources.backup.summary.cluster_id,
+        site.name(),
+    );
+    old.warnings.extend(
+        state
+            .warnings
+            .iter()
+            .map(|it| format!("{name}: {}", plain(it))),
+    );
+    old.restores = old.restores.max(
+        state
+            .newest(cluster)
+            .map_or(0, |it| restores_before(it.position.index)),
+    );
+    let Some(node) = &state.node else {
+        return Ok(());
+    };
+    if node.cluster_id != cluster {
+        let what = format_args!(
+            "{name} has node {} of cluster {}, not of {cluster}; nothing was changed",
+            node.id, node.cluster_id
+        );
+        return Err(Failure::say(Exit::Failed, what));
+    }
+    if node.is_running {
+        old.warnings.push(format!(
+            "node {} runs, so its data was not compared. Stop it before a restore.",
+            node.id
+        ));
+    }
+    old.restores = old.restores.max(node.last_restore);
+    old.settings.add(vec![SettingsReport {
+        node: node.id,
+        source: name,
+        settings: node.settings.clone(),
+        admin_token_check: node.admin_token_check,
+    }]);
+    Ok(())
+}
+
+/// Returns the members that the cluster had at its end. The operator's folder must confirm those that the backup lacks,
+/// since a dishonest node could name a machine of its own.
+fn last_members(
+    args: &RestoreArgs,
+    folder: &ClusterFolder,
+    sources: &mut RestoreSources,
+) -> Result<Vec<SavedMember>, Failure> {
+    let (register, summary) = (folder.register()?, &sources.backup.summary);
+    let is_confirmed = |member: &SavedMember| {
+        let saved = sources
+            .members
+            .iter()
+            .filter(|it| it.id == member.id)
+            .map(|it| &it.api_address);
+        saved
+            .chain(register.nodes.get(&member.id).map(|it| &it.api_address))
+            .any(|it| *it == member.api_address)
+    };
+    let confirmed = sources
+        .later
+        .iter()
+        .rfind(|it| it.members.iter().all(is_confirmed));
+    let (members, index) = confirmed.map_or((&sources.members, summary.index), |it| {
+        (&it.members, it.index)
+    });
+    let mut reports = BTreeMap::<_, usize>::new();
+    for member in members.iter().filter(|_| !args.sources.only_backup) {
+        let (host, _) = split_address(&member.api_address).unwrap_or_default();
+        // A machine that does not answer may have been replaced. Otherwise it is asked again.
+        let state = NodeSite::of(args.own.through.as_deref(), folder, member.id, host)?
+            .ask_state()?
+            .unwrap_or_default();
+        if let Some(data) = state
+            .newest(summary.cluster_id)
+            .filter(|it| it.position.index >= index)
+        {
+            *reports.entry(data.members.clone()).or_default() += 1;
+        }
+    }
+    let total: usize = reports.values().sum();
+    let agreed = reports
+        .iter()
+        .find(|(reported, count)| 2 * **count > total && reported.iter().all(is_confirmed));
+    if agreed.is_none() && total > 0 {
+        let warning = "the data of some nodes has other members. If the nodes above are wrong, restore with a --host for each.";
+        sources.old.warnings.push(warning.to_owned());
+    }
+    Ok(agreed.map_or(members, |(reported, _)| reported).clone())
+}

@@ -1,0 +1,220 @@
+//! Receives the parts of a backup, into one file or into a snapshot with further files beside it.
+//!
+//! The drafts come first, so the snapshot has every proposal that they refer to. The lists come after the snapshot, so they name
+//! the draft of every proposal in it. A failure of another part never costs the snapshot.
+
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use aegis_client::download::Download;
+use aegis_client::{AnswerStream, Client};
+use aegis_crypto::Digest;
+use aegis_files::secret;
+use aegis_node::offline::{BackupPart, SnapshotSummary, snapshot_summary};
+use serde::Serialize;
+
+use super::filter::{self, FilteredFile, PieceSink as _};
+use super::one_file::OneFile;
+use super::source::SnapshotSource;
+use super::{lists, output};
+use crate::connection::cluster_settings::ClusterSettings;
+use crate::connection::context::Context;
+use crate::operator::backup_paths::{drafts_file, settings_file};
+use crate::terminal::failure::Failure;
+
+#[derive(Serialize)]
+#[serde(untagged)]
+pub(super) enum SavedContent {
+    Plain(Box<SnapshotSummary>),
+    /// The file has the output of a program. The digest is that of the snapshot.
+    Filtered {
+        digest: Digest,
+        index: u64,
+    },
+}
+
+pub(super) struct ReceivedBackup {
+    pub(super) content: SavedContent,
+    pub(super) drafts_file: Option<PathBuf>,
+    /// The results of the other parts than the snapshot.
+    pub(super) parts: Vec<(BackupPart, Result<(), Failure>)>,
+}
+
+pub(super) struct BackupReceiver<'a> {
+    pub(super) client: &'a Client,
+    pub(super) source: &'a SnapshotSource,
+    pub(super) file: &'a Path,
+    pub(super) program: &'a [String],
+    pub(super) patience: Duration,
+    pub(super) wants_drafts: bool,
+}
+
+impl BackupReceiver<'_> {
+    pub(super) async fn one_file(
+        &self,
+        context: &mut Context<'_>,
+        download: Download,
+    ) -> Result<ReceivedBackup, Failure> {
+        let mut file = OneFile::new(
+            FilteredFile::start(&download, self.program, self.patience)?,
+            self.source,
+        );
+        let mut parts = Vec::new();
+        if let Some(stream) = self.request_drafts(context).await.transpose() {
+            let count = context.console.byte_count("drafts");
+            let added = file.add(BackupPart::Drafts, async |file| {
+                filter::receive(stream?, file, count).await.map(drop)
+            });
+            parts.push((BackupPart::Drafts, added.await.map_err(unsaved)?));
+        }
+        let (stream, index) = self.source.request(context).await?;
+        let count = context.console.byte_count("snapshot");
+        let added = file.add(BackupPart::Snapshot, async |file| {
+            filter::receive(stream, file, count).await
+        });
+        let received = added.await.flatten().map_err(unsaved)?;
+        for (part, text) in self.texts(context).await {
+            let added = file.add(part, async |file| file.put(text?.as_bytes()).await);
+            parts.push((part, added.await.map_err(unsaved)?));
+        }
+        file.finish().await.map_err(unsaved)?;
+        let content = self.keep(context, download, received, index)?;
+        Ok(ReceivedBackup {
+            content,
+            drafts_file: None,
+            parts,
+        })
+    }
+
+    pub(super) async fn several_files(
+        &self,
+        context: &mut Context<'_>,
+        download: Download,
+    ) -> Result<ReceivedBackup, Failure> {
+        let drafts = self.receive_drafts(context).await.transpose();
+        let (stream, index) = self.source.request(context).await?;
+        let received = self
+            .fill(context, &download, stream, "snapshot")
+            .await
+            .map_err(unsaved)?;
+        let texts = self.texts(context).await;
+        let content = self.keep(context, download, received, index)?;
+        let drafts = drafts.map(|drafts| Ok(drafts?.keep(secret::FILE_MODE)?));
+        let drafts_file = matches!(drafts, Some(Ok(()))).then(|| drafts_file(self.file));
+        let texts = texts.map(|(part, text)| {
+            let write = |text: String| match part {
+                BackupPart::Settings => {
+                    secret::replace(&settings_file(self.file), &text).map_err(Failure::failed)
+                }
+                _ => Ok(()),
+            };
+            (part, text.and_then(write))
+        });
+        let parts = drafts
+            .map(|it| (BackupPart::Drafts, it))
+            .into_iter()
+            .chain(texts)
+            .collect();
+        Ok(ReceivedBackup {
+            content,
+            drafts_file,
+            parts,
+        })
+    }
+
+    async fn fill(
+        &self,
+        context: &mut Context<'_>,
+        download: &Download,
+        stream: AnswerStream,
+        label: &str,
+    ) -> Result<(Digest, u64), Failure> {
+        let mut file = FilteredFile::start(download, self.program, self.patience)?;
+        let received =
+            filter::receive(stream, &mut file, context.console.byte_count(label)).await?;
+        file.finish().await.map(|()| received)
+    }
+
+    /// Checks the file with the snapshot, and gives it its name.
+    fn keep(
+        &self,
+        context: &mut Context<'_>,
+        download: Download,
+        (digest, bytes): (Digest, u64),
+        index: u64,
+    ) -> Result<SavedContent, Failure> {
+        let content = if self.program.is_empty() {
+            SavedContent::Plain(Box::new(
+                context.console.counting("checking the file:", |progress| {
+                    snapshot_summary(download.path(), progress)
+                })?,
+            ))
+        } else {
+            output::check(download.path(), bytes, self.program).map_err(unsaved)?;
+            SavedContent::Filtered { digest, index }
+        };
+        // Only its owner may read a snapshot, since it contains the texts of all proposals.
+        download.keep(secret::FILE_MODE)?;
+        Ok(content)
+    }
+
+    async fn request_drafts(
+        &self,
+        context: &mut Context<'_>,
+    ) -> Result<Option<AnswerStream>, Failure> {
+        if !self.wants_drafts && !self.source.status.has_drafts {
+            return Ok(None);
+        }
+        let stream = self.source.request_drafts().await?;
+        if stream.is_none() {
+            context.console.warn(format_args!(
+                "{} has an older version without drafts, so only the snapshot is saved",
+                self.source.endpoint
+            ));
+        }
+        Ok(stream)
+    }
+
+    async fn receive_drafts(&self, context: &mut Context<'_>) -> Result<Option<Download>, Failure> {
+        let Some(stream) = self.request_drafts(context).await? else {
+            return Ok(None);
+        };
+        // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
+        let download = Download::begin_replacing(&drafts_file(self.file))?;
+        self.fill(context, &download, stream, "drafts").await?;
+        // Drafts are not compressed, so they may shrink to any length. They are kept only if the same program's output for
+        // the snapshot passes its check.
+        output::check_drafts(download.path(), self.program)?;
+        Ok(Some(download))
+    }
+
+    /// Returns the small parts, and updates the shared lists.
+    async fn texts(&self, context: &mut Context<'_>) -> [(BackupPart, Result<String, Failure>); 3] {
+        let source = self.source;
+        let settings =
+            ClusterSettings::ask(&self.client.preferring(&source.endpoint), &source.status).await;
+        if settings.nodes.is_empty() {
+            context.console.warn("no node has reported its settings, which older versions do not. Keep a node.toml with the backup.");
+        }
+        [
+            (
+                BackupPart::DeletedDrafts,
+                lists::save_deletions(source, self.file).await,
+            ),
+            (
+                BackupPart::ErasedTexts,
+                lists::save_erasures(self.client, source, self.file).await,
+            ),
+            (
+                BackupPart::Settings,
+                serde_json::to_string_pretty(&settings)
+                    .map(|text| text + "\n")
+                    .map_err(Failure::failed),
+            ),
+        ]
+    }
+}
+
+fn unsaved(failure: Failure) -> Failure {
+    failure.noting("nothing was saved")
+}

@@ -1,0 +1,114 @@
+//! A restore needs one file and no options, and learns the rest from the data that it finds.
+
+use std::fs;
+
+use aegis_simulation::cluster::Cluster;
+use aegis_simulation::invariants::Invariants;
+use serde_json::{Value, json};
+
+use crate::support::{assert_tables_agree, begun, minutes};
+
+const WORD: &str = "Xylophone9f27";
+
+fn restore(cluster: &mut Cluster, options: &str) -> Value {
+    for id in cluster.running() {
+        cluster.kill(id);
+    }
+    let [mut tried, done] =
+        [" --dry-run", ""].map(|dry| cluster.cli_json(&format!("restore {options}{dry}")));
+    for name in ["dry_run", "incarnation", "old_data"] {
+        tried[name] = done[name].clone();
+    }
+    assert_eq!(tried, done);
+    cluster.invariants = Invariants::default();
+    cluster.start_all();
+    done
+}
+
+#[test]
+fn each_source_alone_keeps_an_erased_text_from_coming_back() {
+    for source in ["list", "newer backup", "node", "earlier restore"] {
+        let cluster = &mut begun(Cluster::of(1));
+        cluster.decide(1, WORD);
+        fs::create_dir(cluster.world.path("saved")).unwrap();
+        cluster.cli_ok("snapshot save saved/old.aegis");
+        cluster.cli_ok("act erase-proposal prop_1");
+        cluster.skip(minutes(8 * 24 * 60));
+        cluster.logged(1, "TEXTS_ERASED");
+        cluster.cli_ok("snapshot save saved/new.aegis");
+        for file in fs::read_dir(cluster.world.path("saved"))
+            .unwrap()
+            .map(Result::unwrap)
+        {
+            let stays = match file.file_name().to_str().unwrap() {
+                "old.aegis" => true,
+                "new.aegis" => source == "newer backup",
+                _ => source == "list",
+            };
+            if !stays {
+                fs::remove_file(file.path()).unwrap();
+            }
+        }
+        if source == "earlier restore" {
+            restore(cluster, "saved/old.aegis --only-backup");
+            assert!(cluster.get(1, "/proposals/prop_1").text.contains(WORD));
+        } else if source != "node" {
+            cluster.kill(1);
+            fs::remove_dir_all(cluster.file(1, "store")).unwrap();
+        }
+        restore(cluster, "saved/old.aegis");
+        assert_eq!(
+            cluster.get(1, "/proposals/prop_1").is(200)["title"],
+            "(erased)",
+            "{source}"
+        );
+    }
+}
+
+#[test]
+fn a_restore_names_a_lost_decision_and_the_old_folder_keeps_it() {
+    let cluster = &mut begun(Cluster::with_committee());
+    let terms = cluster.propose(1, "Roof");
+    cluster.cli_ok("act set-ballot-retention default --days 30");
+    cluster.cli_ok("snapshot save old.aegis");
+    cluster.approve(1, &terms);
+    let certificate = cluster.certificate(1, "prop_1");
+
+    let said = restore(cluster, "old.aegis");
+    assert!(
+        said["lost_decisions"][0]
+            .as_str()
+            .unwrap()
+            .starts_with("prop_1: approved"),
+        "{said}"
+    );
+    assert_eq!(
+        json!(["ballots", "decisions", "certificates"].map(|kind| &said["lost"][kind])),
+        json!([5, 1, 1])
+    );
+    let (_, stop) = said["to_be_destroyed"][0]
+        .as_str()
+        .unwrap()
+        .split_once(": aegis ")
+        .unwrap();
+    cluster.cli_ok(stop);
+    assert!(cluster.raises(2, "old_data").contains("replaced-1"));
+
+    restore(cluster, "c/node-1/store/replaced-1");
+    assert_eq!(cluster.certificate(2, "prop_1"), certificate);
+    let next = cluster.decide(2, "Door");
+    cluster.certified(2, &next);
+    assert_tables_agree(cluster);
+}
+
+#[test]
+fn backups_in_one_file_and_in_several_are_rotated_together() {
+    let cluster = &mut begun(Cluster::of(1));
+    fs::create_dir(cluster.world.path("saved")).unwrap();
+    for option in ["", "--one-file", "--one-file", "--one-file"] {
+        cluster.cli_ok(&format!("snapshot save --into saved --keep 2 {option}"));
+    }
+    let files = fs::read_dir(cluster.world.path("saved")).unwrap();
+    let extensions = files.map(|it| it.unwrap().path().extension().unwrap().to_owned());
+    assert_eq!(Vec::from_iter(extensions), ["aegis"; 2]);
+}
