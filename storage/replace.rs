@@ -123,8 +123,9 @@ pub fn is_in_use(dir: &Path) -> bool {
         .is_ok_and(|it| matches!(it.try_lock(), Err(TryLockError::WouldBlock)))
 }
 
+/// Returns false also if a replacement was interrupted, so that it can be repeated.
 pub fn has_data(dir: &Path) -> io::Result<bool> {
-    Ok(!data_entries(dir)?.is_empty())
+    Ok(!data_entries(dir)?.is_empty() && !is_interrupted(dir)?)
 }
 
 /// Returns the folders with earlier contents of a data folder.

@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 /// The extension of a backup that is one file.
 pub(super) const ONE_FILE: &str = "aegis";
+pub(super) const SNAPSHOT: &str = "snapshot";
 pub(super) const SETTINGS_ENDING: &str = "settings.json";
 
 /// Returns the path of the file with the drafts that are saved together with a snapshot.
@@ -18,7 +19,7 @@ pub(super) fn settings_file(snapshot: &Path) -> PathBuf {
 
 /// Only the ending `.snapshot` is replaced, so `backup.1` and `backup.2` do not share a file.
 fn beside(snapshot: &Path, ending: &str) -> PathBuf {
-    match snapshot.extension().is_some_and(|it| it == "snapshot") {
+    match snapshot.extension().is_some_and(|it| it == SNAPSHOT) {
         true => snapshot.with_extension(ending),
         false => snapshot.with_added_extension(ending),
     }

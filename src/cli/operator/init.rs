@@ -250,15 +250,20 @@ fn create(context: &mut Context<'_>, args: &InitArgs) -> Result<(), Failure> {
          To prevent this, set `api.open_reads = false` in each node.toml before the address is public.",
         }
     );
-    show_start(context, &folder, &plan);
+    show_start(context, &folder, &plan, &args.own);
     Ok(())
 }
 
 /// Prints the commands that start the nodes and show their state.
-pub(crate) fn show_start(context: &mut Context<'_>, folder: &ClusterFolder, plan: &[NodePlan]) {
+pub(crate) fn show_start(
+    context: &mut Context<'_>,
+    folder: &ClusterFolder,
+    plan: &[NodePlan],
+    own: &OwnKeysArgs,
+) {
     let console = &mut context.console;
     let starts = Vec::from_iter(plan.iter().filter_map(|node| start_command(folder, node)));
-    match starts.is_empty() {
+    match own.through.is_some() {
         true => console
             .line("\nAll nodes have their files, and those that wait start now. Start the others."),
         false => console.line(format_args!(

@@ -39,7 +39,9 @@ impl MembershipChange {
     pub(crate) fn outcome(self) -> String {
         match self {
             Self::Promote(id) => format!("Node {id} can vote now."),
-            Self::Remove(id) => format!("Removed node {id} from the cluster. Stop it now."),
+            Self::Remove(id) => {
+                format!("Removed node {id} from the cluster. Stop it if it still runs.")
+            }
         }
     }
 

@@ -280,7 +280,7 @@ pub(crate) async fn run(
                 return context.console.show(
                     &json!({"old": old, "new": new, "replaced": true}),
                     format_args!(
-                        "Node {new} has replaced node {old}. If node {old} is still on a machine, stop it, and delete its files."
+                        "Node {new} has replaced node {old}. If node {old} has a folder of its own, stop it, and delete that."
                     ),
                 );
             }

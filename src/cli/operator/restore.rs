@@ -11,10 +11,10 @@ mod site;
 mod sources;
 mod successors;
 mod survey;
+mod survivor;
 
 use std::path::PathBuf;
 
-use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_node::folder::ClusterFolder;
 use clap::Args;
@@ -22,11 +22,9 @@ use clap::Args;
 use crate::connection::context::Context;
 use crate::operator::old_nodes::OldNodes;
 use crate::operator::own_keys::OwnKeysArgs;
-use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use backup::OpenedBackup;
 use scratch::ScratchFolder;
-use site::NodeSite;
 use sources::{RestoreSources, SourceArgs};
 
 #[derive(Debug, Args)]
@@ -140,7 +138,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
     );
     let backup = match &args.backup {
         Some(path) => OpenedBackup::open(&mut context.console, &mut scratch, path)?,
-        None => of_survivor(context, args, (&folder, cluster), &mut scratch)?,
+        None => survivor::open(context, args, (&folder, cluster), &mut scratch)?,
     };
     if backup.summary.cluster_id != cluster {
         let what = format_args!(
@@ -160,53 +158,4 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
         Some(plan) => planned::run(context, &args.kept, (&folder, &genesis), sources, plan),
         None => cluster::run(context, args, (&folder, &genesis), sources),
     }
-}
-
-fn of_survivor(
-    context: &mut Context<'_>,
-    args: &RestoreArgs,
-    (folder, cluster): (&ClusterFolder, Digest),
-    scratch: &mut ScratchFolder,
-) -> Result<OpenedBackup, Failure> {
-    let (named, through) = (
-        args.survivor.as_deref().unwrap_or_default(),
-        args.own.through.as_deref(),
-    );
-    let missing = |what: String| {
-        Failure::say(Exit::NotFound, what).advise(
-            "if the node is on another machine, add --through, and give its host to --survivor",
-        )
-    };
-    let site = match (named.parse(), through) {
-        (Ok(id), None) => NodeSite::Local(folder.node(id)),
-        (Ok(id), _) => NodeSite::of(
-            through,
-            folder,
-            id,
-            &folder
-                .hosts_of(id)
-                .map_err(|error| missing(error.to_string()))?[0],
-        )?,
-        (Err(_), Some(_)) => NodeSite::of(through, folder, 0, named)?,
-        (Err(_), None) => return Err(missing(format!("{named} is not the number of a node"))),
-    };
-    let state = site.state(context, false)?;
-    // Data that was moved aside is older, and must not pass for the node's own.
-    let data = state.newest(cluster).filter(|data| {
-        state
-            .node
-            .as_ref()
-            .is_none_or(|node| node.data_dir == data.dir)
-    });
-    let data = data.ok_or_else(|| {
-        let failure = missing(format!(
-            "{} has no readable data of this cluster",
-            site.name()
-        ));
-        state
-            .warnings
-            .iter()
-            .fold(failure, |failure, warning| failure.noting(&plain(warning)))
-    })?;
-    site.fetch(&mut context.console, scratch, data)
 }

@@ -115,11 +115,7 @@ pub(super) async fn ask(
                 settings,
                 reaches_leader: statuses.iter().any(|it| it.leader == Some(it.node_id)),
                 access: (endpoints, file.clone()),
-                views: statuses
-                    .iter()
-                    .filter(|it| it.incarnation == best.incarnation)
-                    .map(|it| it.members.clone())
-                    .collect(),
+                views: statuses.iter().map(|it| it.members.clone()).collect(),
             }));
         }
     }

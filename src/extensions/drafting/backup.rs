@@ -76,8 +76,7 @@ pub fn write_folder_backup(
     cluster_id: Digest,
     mut to: impl Write,
 ) -> Result<(), BackupError> {
-    let mut objects = Objects::open(dir)?;
-    objects.read_unread()?;
+    let mut objects = Objects::of_stopped_node(dir)?;
     let mut next = Some(BackupProgress::begin(&objects, cluster_id));
     while let Some(progress) = next {
         let (piece, rest) = progress.next_piece(&mut objects)?;

@@ -53,8 +53,7 @@ impl DeletionList {
 
     /// Adds what the files of a stopped node show. The folder need not exist.
     pub fn add_folder(&mut self, dir: PathBuf) -> Result<(), DraftingError> {
-        let mut objects = Objects::open(dir)?;
-        objects.read_unread()?;
+        let mut objects = Objects::of_stopped_node(dir)?;
         for key in all_keys(&objects) {
             let added = self.add_lines(&lines_of(&mut objects, &key, Level::LATEST)?);
             added.expect("the lines were just written");

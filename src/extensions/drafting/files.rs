@@ -38,11 +38,23 @@ pub(crate) struct StoredObject {
 
 pub(crate) struct ObjectFiles {
     dir: PathBuf,
+    removes_damaged: bool,
 }
 
 impl ObjectFiles {
     pub(crate) const fn new(dir: PathBuf) -> Self {
-        Self { dir }
+        Self {
+            dir,
+            removes_damaged: true,
+        }
+    }
+
+    /// Reading these files removes none of them.
+    pub(crate) const fn of_stopped_node(dir: PathBuf) -> Self {
+        Self {
+            dir,
+            removes_damaged: false,
+        }
     }
 
     /// Lists the files of objects, and removes those that a crash has left unfinished.
@@ -55,7 +67,7 @@ impl ObjectFiles {
             let path = entry?.path();
             match path.extension().and_then(|extension| extension.to_str()) {
                 Some(EXTENSION) => found.push(path),
-                Some(UNFINISHED) => fs::remove_file(&path)?,
+                Some(UNFINISHED) if self.removes_damaged => fs::remove_file(&path)?,
                 _ => {}
             }
         }
@@ -79,7 +91,7 @@ impl ObjectFiles {
                 "a file of drafts is damaged or was cut off by a crash; other nodes will send what it lacks"
             );
         }
-        if stored.is_none() {
+        if stored.is_none() && self.removes_damaged {
             fs::remove_file(path)?;
         }
         Ok(stored)

@@ -90,7 +90,16 @@ pub struct Objects {
 impl Objects {
     /// Reads all files in a folder, which need not exist.
     pub(crate) fn open(dir: PathBuf) -> io::Result<Self> {
-        let files = ObjectFiles::new(dir);
+        Self::of(ObjectFiles::new(dir))
+    }
+
+    /// Fails unless all files can be read, and changes none.
+    pub(crate) fn of_stopped_node(dir: PathBuf) -> io::Result<Self> {
+        let mut objects = Self::of(ObjectFiles::of_stopped_node(dir))?;
+        objects.read_unread().map(|()| objects)
+    }
+
+    fn of(files: ObjectFiles) -> io::Result<Self> {
         let mut objects = Self {
             unread: files.list()?.into_iter().collect(),
             confirmed_ms: files.read_confirmed_ms()?,

@@ -48,6 +48,7 @@ fn latest(
     }
     orders.sort_by_key(|(no, order)| {
         let progress = (
+            matches!(order.state, ErasureState::Done(_)),
             !order.is_open(),
             order.is_deleting(),
             order.suspended_until(),

@@ -206,7 +206,7 @@ impl NodeFolder {
         let certificates = FILES
             .into_iter()
             .flat_map(|(_, certificate, key)| [certificate, key]);
-        let names = [CONFIG, STORE, GENESIS, AUTHORITY, INCARNATION, LAST_RESTORE];
+        let names = [STORE, CONFIG, GENESIS, AUTHORITY, INCARNATION, LAST_RESTORE];
         for name in names.into_iter().chain(certificates).chain(further) {
             if self.0.join(name).try_exists()? {
                 fs::rename(self.0.join(name), begun.join(name))?;

@@ -4,6 +4,7 @@ use std::io;
 use std::net::SocketAddr;
 use std::path::{Path, PathBuf};
 
+use aegis_answers::RemedyCommand;
 use aegis_config::{Config, Settings};
 use aegis_crypto::{Digest, Jwk};
 use aegis_files::secret;
@@ -13,6 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use super::data::ConfiguredNode;
 use super::{ABANDONED, CONFIG, SEAT_KEY, STORE, entries};
+use crate::api_certificate::ApiCertificate;
 use crate::offline::{StoredData, store_folder};
 use crate::setup::read_credentials;
 
@@ -54,7 +56,15 @@ impl FolderState {
                 stores.extend(node.has_data()?.then(|| config.storage.dir.clone()));
             }
             stores.extend(replaced_folders(&config.storage.dir)?);
-            state.keep(read_credentials(config, &genesis), "the node cannot start");
+            let certificates =
+                read_credentials(config, &genesis).and_then(|_| ApiCertificate::read(config));
+            state.keep(
+                certificates,
+                &format!(
+                    "the node cannot start until {} has made its certificates",
+                    RemedyCommand::Renew { id: config.node.id }
+                ),
+            );
             seat_key.clone_from(&config.committee.key);
             state.node = Some(PresentNode {
                 cluster_id: genesis.cluster_id(),

@@ -58,13 +58,14 @@ pub fn back_up_folder(dir: &Path, to: impl Write) -> Result<()> {
         let drafts = dir.join(FOLDER);
         if drafts.try_exists()? {
             file.begin(BackupPart::Drafts)?;
-            write_folder_backup(drafts.clone(), head.cluster_id, &mut file)?;
-            file.end(true)?;
+            // Unreadable drafts must not cost the ledger. The restore names the parts that have failed.
+            let written = write_folder_backup(drafts.clone(), head.cluster_id, &mut file);
+            file.end(written.is_ok())?;
             let mut deletions = DeletionList::default();
-            deletions.add_folder(drafts)?;
+            let listed = deletions.add_folder(drafts);
             file.begin(BackupPart::DeletedDrafts)?;
             file.write_all(deletions.to_string().as_bytes())?;
-            file.end(true)?;
+            file.end(listed.is_ok())?;
         }
         Ok(file.finish().map(drop)?)
     })

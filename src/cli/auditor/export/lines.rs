@@ -33,7 +33,7 @@ pub(super) struct RecordKind {
 
 impl RecordKind {
     pub(super) const DECISION: Self = Self {
-        identity: &["index", "ordinal"],
+        identity: &["index", "ordinal", "proposal_id"],
         lasting: &["title"],
     };
     pub(super) const VOTE: Self = Self {
@@ -111,17 +111,13 @@ impl EarlierLines {
         serde_json::to_string(&new)
     }
 
-    /// A node that lies could send another ballot under the id of a saved one.
     fn take_match(&mut self, new: &RawRecord) -> serde_json::Result<Option<RawRecord>> {
         let Some(lines) = self.unmatched.get_mut(&self.kind.identify(new)) else {
             return Ok(None);
         };
         for at in 0..lines.len() {
             let old: RawRecord = serde_json::from_str(lines[at].get())?;
-            if is_hidden(&old)
-                || is_hidden(new)
-                || member(&old, "signature") == member(new, "signature")
-            {
+            if agree(&old, new) {
                 lines.remove(at);
                 return Ok(Some(old));
             }
@@ -140,6 +136,13 @@ impl EarlierLines {
         }
         Ok((lines, self.counts))
     }
+}
+
+/// A node that lies could send another ballot or outcome under the id of a saved one.
+fn agree(old: &RawRecord, new: &RawRecord) -> bool {
+    let is_same = |name| member(old, name) == member(new, name);
+    (is_same("signature") || is_hidden(old) || is_hidden(new))
+        && (is_same("outcome") || member(new, "outcome") == r#""contested""#)
 }
 
 fn is_hidden(record: &RawRecord) -> bool {

@@ -80,7 +80,7 @@ pub(crate) fn run(context: &mut Context<'_>, mut args: Box<ReplaceArgs>) -> Resu
             "node {id} has already joined in place of node {old}; nothing was changed"
         );
         return Err(Failure::say(Exit::Failed, what).advise(format_args!(
-            "finish with `aegis cluster replace {old} --with {id}`"
+            "finish with `aegis cluster replace {old} --with {id}`, or give it up with `aegis cluster remove {id}`"
         )));
     }
     if !context.console.confirm(&format!(

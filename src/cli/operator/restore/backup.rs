@@ -14,7 +14,7 @@ use aegis_node::offline::{
 use super::scratch::ScratchFolder;
 use crate::operator::backup_paths::{drafts_file, settings_file};
 use crate::terminal::console::Console;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 
 pub(super) struct OpenedBackup {
     /// The name in messages.
@@ -37,6 +37,13 @@ impl OpenedBackup {
         let name = path.display().to_string();
         if !path.is_dir() {
             return Self::of_file(console, scratch, path, name);
+        }
+        if store_folder(path) == path && !path.join("db").exists() {
+            return Err(Failure::say(
+                Exit::Failed,
+                format_args!("{name} is a folder without the data of a node"),
+            )
+            .advise("if it has backups, name one of its files"));
         }
         let node = path
             .parent()
@@ -107,22 +114,26 @@ impl OpenedBackup {
             .chain(self.kept_in.clone())
     }
 
-    pub(super) fn warnings(&self) -> Vec<String> {
+    pub(super) fn lacks(&self) -> impl Iterator<Item = String> {
+        self.summary.lacks.iter().map(|part| {
+            format!(
+                "{} lacks {}, which could not be saved.",
+                self.name,
+                part.name()
+            )
+        })
+    }
+
+    pub(super) fn unapplied(&self) -> Option<String> {
         let name = &self.name;
-        let lacks = self
-            .summary
-            .lacks
-            .iter()
-            .map(|part| format!("{name} lacks {}, which could not be saved.", part.name()));
         let unapplied = self
             .summary
             .backup
             .map(|head| head.unapplied)
             .filter(|count| *count > 0);
-        let unapplied = unapplied.map(|count| {
+        unapplied.map(|count| {
             format!("the last {count} log entries of {name} are not in its tables, so the restore does not know them. They may have been acknowledged.")
-        });
-        lacks.chain(unapplied).collect()
+        })
     }
 }
 

@@ -73,9 +73,7 @@ pub(super) fn run(
         sources.old.warnings.push(warning.to_owned());
     }
     let is_local = args.own.through.is_none();
-    let is_copy = !args.dry_run
-        && (is_local || !keeps_nodes)
-        && runs_elsewhere(context, args, folder, &members)?;
+    let is_copy = !args.dry_run && runs_elsewhere(context, args, folder, &members)?;
     let are_elsewhere = !keeps_nodes && !successors.nodes.iter().all(NodePlan::listens_on_loopback);
     if is_local && are_elsewhere && args.new.hosts.is_empty() && !args.dry_run {
         return Err(Failure::say(
@@ -121,6 +119,11 @@ pub(super) fn run(
     } else {
         // The first node may start, and give out numbers, before the last one has its data.
         folder.remember_restore(&staged.nodes, &staged.seat_keys, &members, result)?;
+        if !args.new.hosts.is_empty() {
+            context
+                .console
+                .note("note: the operator's folder now names these hosts as those of the cluster.");
+        }
     }
     let old_data = restore.deliver(context, &staged).map_err(|failure| {
         failure.advise(format_args!(
@@ -201,6 +204,17 @@ impl ClusterRestore<'_> {
 
     fn take_settings(&self, nodes: &mut [NodePlan]) -> Result<TakenSettings, Failure> {
         let backup = &self.sources.backup;
+        // Older command lines, whose source is a bare snapshot, get only a warning.
+        let may_start_open = self.args.own.through.is_some()
+            && !nodes.is_empty()
+            && self.sources.old.settings.deciding().is_empty();
+        if may_start_open && backup.summary.backup.is_some() {
+            let what = format_args!(
+                "{} has no settings, so everybody could read the new nodes; nothing was changed",
+                backup.name
+            );
+            return Err(Failure::say(Exit::Usage, what).advise("name an old node.toml with --settings-from; or leave out --through, and edit the new ones"));
+        }
         let unknown_because = match backup.summary.backup {
             Some(_) => format!("{} has none", backup.name),
             None => format!(
@@ -238,10 +252,11 @@ impl ClusterRestore<'_> {
             report::ended_text(&self.plan.result),
             self.successors.text(),
         ));
-        if !staged.lost_seats.is_empty() {
+        if let Some(seats) = SeatCount::new(staged.seats).filter(|_| !staged.lost_seats.is_empty())
+        {
             context.console.line(format_args!(
-                "These nodes have the keys of {} of the committee's {} seats.",
-                staged.kept_seats, staged.seats
+                "These nodes have the keys of {} of the committee's {} seats. It can certify only with {}.",
+                staged.kept_seats, staged.seats, seats.quorum()
             ));
         }
         staged.settings.show(context);
@@ -260,14 +275,19 @@ impl ClusterRestore<'_> {
             },
             Vec::new(),
         );
-        let mut order = Vec::from_iter(self.successors.nodes.iter().zip(&self.sites));
-        order.sort_by_key(|(node, _)| !self.successors.is_kept(node.id));
-        for (node, site) in order {
-            let dir = staged.dir.join(node.name());
-            let replaced = match self.successors.is_kept(node.id) {
-                true => site.give_data(&mut context.console, data, node.id, &dir)?,
-                false => site.give_node(&mut context.console, data, &dir)?,
-            };
+        for node in &staged.nodes {
+            data.install_in(&mut context.console, &staged.dir.join(node.name()))?;
+        }
+        let nodes = self.successors.nodes.iter().zip(&self.sites);
+        let (kept, new): (Vec<_>, Vec<_>) =
+            nodes.partition(|(node, _)| self.successors.is_kept(node.id));
+        for (node, site) in kept {
+            let replaced = site.give_data(
+                &mut context.console,
+                data,
+                node.id,
+                &staged.dir.join(node.name()),
+            )?;
             if let Some(warning) = replaced.warning {
                 context
                     .console
@@ -284,6 +304,9 @@ impl ClusterRestore<'_> {
                     dir,
                 }
             }));
+        }
+        for (node, site) in new {
+            site.give_node(&mut context.console, &staged.dir.join(node.name()))?;
         }
         Ok(old_data)
     }
@@ -313,6 +336,9 @@ impl ClusterRestore<'_> {
                 .iter()
                 .for_each(|old| console.line(format_args!("  {}", old.removal)));
         }
+        if !old_data.is_empty() && !result.lost.is_empty() {
+            console.line("It may have the only copy of the lost writes. To get them back, copy one of these folders here, and run: aegis restore FOLDER");
+        }
         let nodes = self.successors.nodes.iter().map(|node| {
             staged
                 .nodes
@@ -321,7 +347,7 @@ impl ClusterRestore<'_> {
                 .unwrap_or(node)
                 .clone()
         });
-        show_start(context, self.folder, &Vec::from_iter(nodes));
+        show_start(context, self.folder, &Vec::from_iter(nodes), &self.args.own);
         self.show_json(context, staged, old_data)
     }
 

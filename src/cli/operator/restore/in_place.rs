@@ -36,7 +36,8 @@ pub(crate) struct InPlaceArgs {
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), Failure> {
-    let mut scratch = ScratchFolder::inside(secret::parent(&args.to[0]));
+    let first = ConfiguredNode::load(&args.to[0]).map_err(Failure::failed)?;
+    let mut scratch = ScratchFolder::inside(secret::parent(&first.config.storage.dir));
     let backup = OpenedBackup::open(&mut context.console, &mut scratch, &args.file)?;
     let nodes = args
         .to

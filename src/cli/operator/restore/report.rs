@@ -14,7 +14,7 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
     );
     if let Some(count) = restored.drafts {
         text.push_str(&format!(
-            "\nDrafts, threads of comments and shared objects restored: {count}. They have the editors that they had\nin the backup, also those who were removed later."
+            "\nDrafts, threads of comments and shared objects restored: {count}. They have the editors that they had\nin the backup, also those who were removed later. Later drafts and comments are lost."
         ));
     }
     let mut list = |heading: &str, items: &[String]| {
@@ -29,17 +29,13 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
         "Later changes are taken from this newer data:",
         &restored.compared,
     );
-    list(
-        "This newer data belongs to another history, so only its erasures are repeated:",
-        &restored.uncompared,
-    );
     let counts = restored
         .lost
         .iter()
         .map(|(kind, count)| format!("{kind}: {count}"));
     list("The restore undoes:", &Vec::from_iter(counts));
     list(
-        "These decisions are lost. A restore from the newer data would keep them:",
+        "These decisions are lost. To keep them, restore from the newer data instead, as with --survivor:",
         &restored.lost_decisions,
     );
     list(

@@ -83,22 +83,37 @@ impl NodeSite {
         }
     }
 
+    pub(super) fn name_of(&self, data: &StoredData) -> String {
+        format!(
+            "node {} ({}{})",
+            data.node,
+            plain(&data.dir.to_string_lossy()),
+            self.on_host()
+        )
+    }
+
     pub(super) fn fetch(
         &self,
         console: &mut Console,
         scratch: &mut ScratchFolder,
         data: &StoredData,
     ) -> Result<OpenedBackup, Failure> {
-        let name = format!(
-            "node {} ({}{})",
-            data.node,
-            plain(&data.dir.to_string_lossy()),
-            self.on_host()
-        );
-        OpenedBackup::of_node(console, scratch, name, |to| match self {
-            Self::Local(_) => back_up_folder(&data.dir, to).map_err(Failure::failed),
-            Self::Remote(remote) => remote.receive(&format!("backup {}", data.position.index), to),
-        })
+        let opened =
+            OpenedBackup::of_node(console, scratch, self.name_of(data), |to| match self {
+                Self::Local(_) => back_up_folder(&data.dir, to).map_err(Failure::failed),
+                Self::Remote(remote) => {
+                    remote.receive(&format!("backup {}", data.position.index), to)
+                }
+            })?;
+        match (opened.summary.cluster_id, opened.summary.index)
+            == (data.position.cluster_id, data.position.index)
+        {
+            true => Ok(opened),
+            false => Err(Failure::say(
+                Exit::Negative,
+                format_args!("{} has sent other data than it had announced", opened.name),
+            )),
+        }
     }
 
     /// Gives the node `id` that is there its new data. `staged` is a free path on this machine.
@@ -118,14 +133,8 @@ impl NodeSite {
         }
     }
 
-    /// Completes the folder of a new node with its data, and moves it there.
-    pub(super) fn give_node(
-        &self,
-        console: &mut Console,
-        data: PlannedData<'_>,
-        staged: &Path,
-    ) -> Result<ReplacedData, Failure> {
-        let replaced = data.install_in(console, staged)?;
+    /// Moves the folder of a new node there.
+    pub(super) fn give_node(&self, console: &mut Console, staged: &Path) -> Result<(), Failure> {
         match self {
             Self::Local(dir) => {
                 let moved = fs::rename(staged, dir).and_then(|()| secret::sync_parent(dir));
@@ -133,7 +142,7 @@ impl NodeSite {
             }
             Self::Remote(remote) => _ = deliver::<IgnoredAny>(console, remote, "take", staged)?,
         }
-        Ok(replaced)
+        Ok(())
     }
 }
 
@@ -174,7 +183,11 @@ impl PlannedData<'_> {
             .map_err(Failure::failed)
     }
 
-    fn install_in(self, console: &mut Console, dir: &Path) -> Result<ReplacedData, Failure> {
+    pub(super) fn install_in(
+        self,
+        console: &mut Console,
+        dir: &Path,
+    ) -> Result<ReplacedData, Failure> {
         self.install(
             console,
             &ConfiguredNode::load_file(&dir.join(CONFIG)).map_err(Failure::failed)?,

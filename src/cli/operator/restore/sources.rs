@@ -9,14 +9,14 @@ use aegis_files::secret;
 use aegis_ledger::{Genesis, Level};
 use aegis_node::folder::ClusterFolder;
 use aegis_node::offline::{
-    DataPosition, NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember,
-    SnapshotSummary, position_of, restores_before,
+    NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember, SnapshotSummary,
+    position_of, restores_before,
 };
 use clap::Args;
 
 use super::backup::OpenedBackup;
 use super::scratch::ScratchFolder;
-use crate::operator::backup_paths::drafts_file;
+use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT, drafts_file};
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::console::Console;
 use crate::terminal::failure::Failure;
@@ -62,7 +62,8 @@ impl RestoreSources {
         let cluster = backup.summary.cluster_id;
         old.add_backup(&backup.snapshot, cluster)?;
         old.add_configs(&backup.config, cluster)?;
-        old.warnings.extend(backup.warnings());
+        old.warnings
+            .extend(backup.lacks().chain(backup.unapplied()));
         let beside = Some(drafts_file(&backup.snapshot)).filter(|file| file.exists());
         let named = [&args.drafts, &args.newer]
             .into_iter()
@@ -103,16 +104,21 @@ impl RestoreSources {
         }
         let newer = OpenedBackup::open(console, &mut self.scratch, path)?;
         self.members.clone_from(&newer.summary.members);
-        self.add(newer, true)
+        self.add(newer, true, true)
     }
 
-    fn add(&mut self, newer: OpenedBackup, is_required: bool) -> Result<(), Failure> {
+    fn add(
+        &mut self,
+        newer: OpenedBackup,
+        is_required: bool,
+        is_final: bool,
+    ) -> Result<(), Failure> {
         let cluster = self.backup.summary.cluster_id;
         self.old.add_later(&newer.snapshot, &newer.name, cluster)?;
         self.old.add_configs(&newer.config, cluster)?;
         self.old.restores = self.old.restores.max(restores_before(newer.summary.index));
         self.lists.extend(newer.lists());
-        let is_final = is_required || newer.kept_in.is_none();
+        self.old.warnings.extend(newer.lacks());
         let at = self
             .later
             .partition_point(|it| it.index <= newer.summary.index);
@@ -129,7 +135,7 @@ impl RestoreSources {
         Ok(())
     }
 
-    /// Adds the newer backups in the folder of this one.
+    /// Adds the newest backup of each incarnation from the folder of this one.
     pub(super) fn add_backups(&mut self, console: &mut Console) -> Result<(), Failure> {
         let Some(folder) = &self.backup.kept_in else {
             return Ok(());
@@ -145,53 +151,48 @@ impl RestoreSources {
             .filter(|it| !it.file_name().to_string_lossy().starts_with('.'));
         let files =
             BTreeSet::from_iter(shown.map(fs::DirEntry::path).filter(|path| path.is_file()));
-        let found = files
-            .into_iter()
-            .filter_map(|file| Some((position_of(&file)?, file)));
-        let found = found
-            .filter(|(position, _)| position.index > self.backup.summary.index)
-            .collect();
-        self.add_newest(found, |scratch, file| {
-            OpenedBackup::open(console, scratch, file)
-        });
-        Ok(())
-    }
-
-    /// Adds the newest data of each incarnation that can be read. Damaged data must not stop a restore.
-    pub(super) fn add_newest<T>(
-        &mut self,
-        mut found: Vec<(DataPosition, T)>,
-        mut open: impl FnMut(&mut ScratchFolder, &T) -> Result<OpenedBackup, Failure>,
-    ) {
         let SnapshotSummary {
             cluster_id, index, ..
         } = self.backup.summary;
-        // Drafts change without a log entry, so data with the same index can be newer.
-        found.retain(|(position, _)| position.cluster_id == cluster_id && position.index >= index);
-        found.sort_by_key(|(position, _)| Reverse(position.index));
-        let mut added = BTreeSet::new();
-        for (
-            DataPosition {
-                incarnation, index, ..
-            },
-            place,
-        ) in found
-        {
-            if added.contains(&incarnation)
-                || self
-                    .later
-                    .iter()
-                    .any(|it| it.incarnation == incarnation && it.index > index)
+        let (mut found, mut unread) = (Vec::new(), Vec::new());
+        for file in files {
+            match position_of(&file) {
+                Some(at) => found.extend(
+                    (at.cluster_id == cluster_id && at.index > index).then_some((at, file)),
+                ),
+                None => unread.extend(
+                    file.extension()
+                        .is_some_and(|it| it == ONE_FILE || it == SNAPSHOT)
+                        .then_some(file),
+                ),
+            }
+        }
+        self.old.warnings.extend(unread.last().map(|last| {
+            format!(
+                "backups that are encrypted or damaged were not read: {}, such as {}. Decrypt the newest one into this folder, so that\nthe restore knows its revocations and settings.",
+                unread.len(), last.display()
+            )
+        }));
+        found.sort_by_key(|(at, _)| Reverse(at.index));
+        for (at, file) in found {
+            if !self
+                .later
+                .iter()
+                .any(|it| it.incarnation == at.incarnation && it.index >= at.index)
             {
-                continue;
+                let opened = OpenedBackup::open(console, &mut self.scratch, &file);
+                self.add_found(opened, false);
             }
-            match open(&mut self.scratch, &place).and_then(|newer| self.add(newer, false)) {
-                Ok(()) => _ = added.insert(incarnation),
-                Err(failure) => self
-                    .old
-                    .warnings
-                    .push(format!("some later changes are unknown: {failure}")),
-            }
+        }
+        Ok(())
+    }
+
+    /// Adds newer data that the operator has not named. If it is damaged, that must not stop the restore.
+    pub(super) fn add_found(&mut self, opened: Result<OpenedBackup, Failure>, is_final: bool) {
+        if let Err(failure) = opened.and_then(|newer| self.add(newer, false, is_final)) {
+            self.old
+                .warnings
+                .push(format!("some later changes are unknown: {failure}"));
         }
     }
 
@@ -229,8 +230,6 @@ impl RestoreSources {
         let made = console.counting("planning the restore:", |progress| {
             RestorePlan::make(&input, &tables, progress)
         });
-        let mut plan = made.map_err(Failure::failed)?;
-        plan.result.knows_the_end |= self.backup.kept_in.is_none();
-        Ok(plan)
+        made.map_err(Failure::failed)
     }
 }

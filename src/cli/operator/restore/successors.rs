@@ -367,8 +367,8 @@ mod tests {
                 "node 1: voting node at new:8003 in zone z3, in place of node 3 at h3:8003",
                 "node 2: voting node at h6:8003 in zone z6, in place of node 6 at h6:8003",
                 "node 3: voting node at h1:8003 in zone z1, in place of node 1 at h1:8003",
-                "node 4: witness at h4:8003 in zone z4, in place of node 4 at h4:8003",
-                "node 5: standby at h5:8003 in zone z5, in place of node 5 at h5:8003",
+                "node 4: witness at h4:8003 in zone z4",
+                "node 5: standby at h5:8003 in zone z5",
             ]
         );
     }

@@ -3,16 +3,19 @@
 use std::collections::BTreeMap;
 
 use aegis_config::SettingsReport;
-use aegis_node::folder::{ClusterFolder, FolderError, FolderState, split_address};
-use aegis_node::offline::{SavedMember, restores_before};
+use aegis_node::folder::{ClusterFolder, FolderError, FolderState, PresentNode, split_address};
+use aegis_node::offline::{SavedMember, SnapshotSummary, StoredData, restores_before};
 
 use super::RestoreArgs;
 use super::site::NodeSite;
 use super::sources::RestoreSources;
 use super::successors::Successors;
 use crate::connection::context::Context;
-use crate::terminal::console::plain;
+use crate::terminal::console::{Console, plain};
 use crate::terminal::failure::{Exit, Failure};
+
+/// A node may know of this many more restores than the operator's folder and the backups.
+const UNKNOWN_RESTORES_MAX: u64 = 100;
 
 /// Returns the nodes with their sites, and adds the data and the settings that it finds to `sources`.
 pub(super) fn survey(
@@ -32,6 +35,7 @@ pub(super) fn survey(
             .any(|it| it.id == id && it.api_address == address)
     };
     sources.old.add_register(&register, is_same);
+    sources.old.restores = sources.old.restores.max(register.restores);
     let mut successors = Successors::plan(&args.new, &members, &sources.old.facts)?;
     let (mut sites, mut states) = (Vec::new(), Vec::new());
     for node in &successors.nodes {
@@ -68,17 +72,51 @@ pub(super) fn survey(
         .chain(register.nodes.into_keys());
     successors.keep_present(&states, &members, known.max().unwrap_or(0))?;
     if !args.sources.only_backup {
-        let found = sites.iter().zip(&states).flat_map(|(site, state)| {
-            state
-                .data
-                .iter()
-                .map(move |data| (data.position, (site, data)))
-        });
-        sources.add_newest(found.collect(), |scratch, (site, data)| {
-            site.fetch(&mut context.console, scratch, data)
-        });
+        fetch_all(&mut context.console, sources, &sites, &states);
     }
+    let reports = sites.iter().zip(states).filter_map(|(site, state)| {
+        let PresentNode {
+            id,
+            settings,
+            admin_token_check,
+            ..
+        } = state.node?;
+        Some(SettingsReport {
+            node: id,
+            source: site.name(),
+            settings,
+            admin_token_check,
+        })
+    });
+    sources.old.settings.add(reports.collect());
     Ok((successors, sites))
+}
+
+/// Reads every node, since one may lag or lie. Drafts change without a log entry, so data with the backup's index can be newer.
+fn fetch_all(
+    console: &mut Console,
+    sources: &mut RestoreSources,
+    sites: &[NodeSite],
+    states: &[FolderState],
+) {
+    let SnapshotSummary {
+        cluster_id, index, ..
+    } = sources.backup.summary;
+    let is_newer =
+        |data: &StoredData| data.position.cluster_id == cluster_id && data.position.index >= index;
+    let has_majority = 2 * states
+        .iter()
+        .filter(|it| it.data.iter().any(is_newer))
+        .count()
+        > states.len();
+    for (site, state) in sites.iter().zip(states) {
+        for data in state.data.iter().filter(|it| is_newer(it)) {
+            if site.name_of(data) != sources.backup.name {
+                let fetched = site.fetch(console, &mut sources.scratch, data);
+                sources.add_found(fetched, has_majority);
+            }
+        }
+    }
 }
 
 fn name_hosts(failure: Failure, successors: &Successors, site: &NodeSite) -> Failure {
@@ -114,11 +152,18 @@ fn learn(
             .iter()
             .map(|it| format!("{name}: {}", plain(it))),
     );
-    old.restores = old.restores.max(
-        state
-            .newest(cluster)
-            .map_or(0, |it| restores_before(it.position.index)),
-    );
+    let of_data = state
+        .newest(cluster)
+        .map(|it| restores_before(it.position.index));
+    let restores = of_data
+        .max(state.node.as_ref().map(|it| it.last_restore))
+        .unwrap_or(0);
+    if restores > old.restores.saturating_add(UNKNOWN_RESTORES_MAX) {
+        let what = format_args!("{name} claims {restores} earlier restores; nothing was changed");
+        return Err(Failure::say(Exit::Negative, what)
+            .advise("move its files away, so that it gets a new node"));
+    }
+    old.restores = old.restores.max(restores);
     let Some(node) = &state.node else {
         return Ok(());
     };
@@ -135,13 +180,6 @@ fn learn(
             node.id
         ));
     }
-    old.restores = old.restores.max(node.last_restore);
-    old.settings.add(vec![SettingsReport {
-        node: node.id,
-        source: name,
-        settings: node.settings.clone(),
-        admin_token_check: node.admin_token_check,
-    }]);
     Ok(())
 }
 
@@ -154,14 +192,13 @@ fn last_members(
 ) -> Result<Vec<SavedMember>, Failure> {
     let (register, summary) = (folder.register()?, &sources.backup.summary);
     let is_confirmed = |member: &SavedMember| {
-        let saved = sources
-            .members
-            .iter()
-            .filter(|it| it.id == member.id)
-            .map(|it| &it.api_address);
-        saved
-            .chain(register.nodes.get(&member.id).map(|it| &it.api_address))
-            .any(|it| *it == member.api_address)
+        let place = (&member.api_address, Some(&member.peer_address));
+        let mut saved = sources.members.iter().filter(|it| it.id == member.id);
+        saved.any(|it| (&it.api_address, Some(&it.peer_address)) == place)
+            || register
+                .nodes
+                .get(&member.id)
+                .is_some_and(|it| (&it.api_address, it.peer_address.as_ref()) == place)
     };
     let confirmed = sources
         .later
@@ -185,9 +222,13 @@ fn last_members(
         }
     }
     let total: usize = reports.values().sum();
-    let agreed = reports
-        .iter()
-        .find(|(reported, count)| 2 * **count > total && reported.iter().all(is_confirmed));
+    // A single node must not make itself the only voter.
+    let voters = |members: &[SavedMember]| members.iter().filter(|it| it.voter).count();
+    let agreed = reports.iter().find(|(reported, count)| {
+        2 * **count > total
+            && (**count > 1 || voters(reported) >= voters(members))
+            && reported.iter().all(is_confirmed)
+    });
     if agreed.is_none() && total > 0 {
         let warning = "the data of some nodes has other members. If the nodes above are wrong, restore with a --host for each.";
         sources.old.warnings.push(warning.to_owned());

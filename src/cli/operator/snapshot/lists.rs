@@ -1,12 +1,14 @@
 //! Keeps the lists that all backups in a folder share. Each function returns its list, which may be empty.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::ErrorKind;
 use std::path::Path;
 
-use aegis_answers::erasures;
+use aegis_answers::erasures::{self, Erasure, ErasureStatus};
 use aegis_client::{Client, ClientError};
 use aegis_files::secret;
+use aegis_ledger::AgentId;
 use aegis_node::offline::{deleted_drafts, erased_texts, merge_deletion_lists};
 
 use super::source::SnapshotSource;
@@ -26,11 +28,7 @@ pub(super) async fn save_deletions(
     }
     let received = String::from_utf8(received).map_err(Failure::failed)?;
     let list = backup.with_file_name(deleted_drafts(source.status.cluster_id));
-    let earlier = match fs::read_to_string(&list) {
-        Err(error) if error.kind() == ErrorKind::NotFound => String::new(),
-        read => read.map_err(Failure::context(format!("cannot read {}", list.display())))?,
-    };
-    write(&list, merge_deletion_lists(&earlier, &received))
+    write(&list, merge_deletion_lists(&read(&list)?, &received))
 }
 
 /// Saves the orders to erase texts, unless the node may lack some.
@@ -50,11 +48,35 @@ pub(super) async fn save_erasures(
         Err(ClientError::Refused(problem)) if problem.status == 404 => Vec::new(),
         orders => orders?,
     };
-    let lines = orders.iter().map(|order| format!("{order}\n"));
-    write(
-        &backup.with_file_name(erased_texts(source.status.cluster_id)),
-        lines.collect(),
-    )
+    let list = backup.with_file_name(erased_texts(source.status.cluster_id));
+    let mut known = BTreeSet::from_iter(orders.iter().filter_map(|it| erased_subject(it.get())));
+    // A restored cluster forgets the orders about what it has lost, but other backups still have that.
+    let earlier = read(&list)?;
+    let forgotten = earlier
+        .lines()
+        .filter(|line| erased_subject(line).is_some_and(|it| known.insert(it)));
+    let lines = orders.iter().map(|order| order.get()).chain(forgotten);
+    write(&list, lines.flat_map(|line| [line, "\n"]).collect())
+}
+
+/// Returns the subject of an order that was carried out, if its id means the same after every restore.
+fn erased_subject(line: &str) -> Option<(String, Option<AgentId>)> {
+    let order: Erasure = serde_json::from_str(line).ok()?;
+    let id = order
+        .proposal_id
+        .map(|it| it.to_string())
+        .or(order.space_id.map(|it| it.to_string()));
+    Some((
+        id.filter(|_| order.status == ErasureStatus::Done)?,
+        order.agent_id,
+    ))
+}
+
+fn read(list: &Path) -> Result<String, Failure> {
+    match fs::read_to_string(list) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(String::new()),
+        read => read.map_err(Failure::context(format!("cannot read {}", list.display()))),
+    }
 }
 
 fn write(list: &Path, lines: String) -> Result<String, Failure> {

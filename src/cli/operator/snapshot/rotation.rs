@@ -14,12 +14,11 @@ use aegis_node::offline::BackupHead;
 use serde::{Deserialize, Serialize};
 
 use super::files::{self, origin_file};
-use crate::operator::backup_paths::ONE_FILE;
+use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT};
 use crate::terminal::failure::Failure;
 
 /// The file name of a snapshot is this prefix, the time, and an extension. So the names sort by time.
 const PREFIX: &str = "aegis-";
-pub(super) const SNAPSHOT: &str = "snapshot";
 /// The length of the time in a file name, such as `20270131T030000Z`.
 const TIME_CHARS: usize = 16;
 

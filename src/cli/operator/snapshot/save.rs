@@ -13,11 +13,11 @@ use serde::Serialize;
 
 use super::files;
 use super::receiving::{BackupReceiver, ReceivedBackup, SavedContent};
-use super::rotation::{self, BackupOrigin, SNAPSHOT};
+use super::rotation::{self, BackupOrigin};
 use super::source::SnapshotSource;
 use super::upload::{self, UploadCommand};
 use crate::connection::context::Context;
-use crate::operator::backup_paths::ONE_FILE;
+use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT};
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::options::SharedOption as _;
 use crate::terminal::stop::unless_stopped;

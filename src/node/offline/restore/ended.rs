@@ -62,16 +62,37 @@ pub(super) struct LaterChanges {
 }
 
 impl LaterChanges {
-    /// Adds the changes that further data shows.
+    /// Adds the changes that further data shows. They may contradict the present ones, so only those are repeated that
+    /// nobody can take back. The others are named.
     pub(super) fn add(&mut self, other: Self) {
-        fn extend<T>(known: &mut Vec<T>, more: Vec<T>, name: fn(&T) -> &String) {
-            let names = BTreeSet::from_iter(known.iter().map(name).cloned());
-            known.extend(more.into_iter().filter(|it| !names.contains(name(it))));
+        let repeated = self
+            .endings
+            .iter()
+            .map(|it| &it.what)
+            .chain(self.rows.iter().map(|it| &it.what));
+        let mut known =
+            BTreeSet::from_iter(repeated.chain(&self.left).chain(&self.decisions).cloned());
+        let mut named = Vec::from_iter(other.rows.into_iter().map(|it| it.what).chain(other.left));
+        for ending in other
+            .endings
+            .into_iter()
+            .filter(|it| !known.contains(&it.what))
+        {
+            match &ending.command {
+                Command::RevokeToken { .. } | Command::RemoveAgent { .. } => {
+                    self.endings.push(ending)
+                }
+                command => named.push(
+                    typed(command)
+                        .into_iter()
+                        .fold(ending.what, |what, line| format!("{what}: {line}")),
+                ),
+            }
         }
-        extend(&mut self.endings, other.endings, |it| &it.what);
-        extend(&mut self.rows, other.rows, |it| &it.what);
-        extend(&mut self.left, other.left, |it| it);
-        extend(&mut self.decisions, other.decisions, |it| it);
+        self.left
+            .extend(named.into_iter().filter(|it| known.insert(it.clone())));
+        self.decisions
+            .extend(other.decisions.into_iter().filter(|it| !known.contains(it)));
         self.cancelled.extend(other.cancelled);
         self.used_seqs.extend(other.used_seqs);
         for (kind, count) in other.counts {

@@ -9,6 +9,9 @@ use super::result::RestoreResult;
 use super::{erased, proposals};
 use crate::offline::lists::erased_texts;
 
+/// No honest cluster reaches this number of a proposal or a token.
+const NUMBER_MAX: u64 = 1 << 40;
+
 #[derive(Default)]
 pub(super) struct LaterHistory {
     pub(super) changes: LaterChanges,
@@ -32,31 +35,45 @@ impl LaterHistory {
         let (mut erasures_until, mut revocations_until) =
             (ordered.fold(core.time, Ord::max), core.time);
         let undecided = proposals::undecided(snapshot)?;
+        let mut found = Vec::new();
         for source in input.newer {
-            let newer = NewerData::read(&source.path, snapshot)?;
+            let (newer, name) = (NewerData::read(&source.path, snapshot)?, &source.name);
+            let (continues, has_run) = (newer.continues(&core), newer.has_run());
+            ensure!(
+                continues || !source.is_required,
+                "{name} does not continue the history of the snapshot: it is older, or of another cluster"
+            );
+            let known_until = if continues { newer.time() } else { core.time };
             if let NewerData::State(state) = &newer {
                 later.erased.extend_from_slice(&state.erased);
                 later.greatest_number = later
                     .greatest_number
                     .max(state.core.proposals)
                     .max(state.core.tokens);
-                erasures_until = erasures_until.max(newer.time());
-            }
-            if newer.continues(&core) {
-                later
-                    .changes
-                    .add(newer.ended_since(snapshot, input.genesis, &undecided)?);
-                revocations_until = revocations_until.max(newer.time());
-                later.result.compared.push(source.name.clone());
-                later.result.knows_the_end |= source.is_final && newer.has_run();
-            } else {
                 ensure!(
-                    !source.is_required,
-                    "{} does not continue the history of the snapshot: it is older, or of another cluster",
-                    source.name
+                    later.greatest_number < NUMBER_MAX,
+                    "{name} has false numbers; leave it out with --only-backup"
                 );
-                later.result.uncompared.push(source.name.clone());
+                erasures_until = erasures_until.max(known_until);
             }
+            revocations_until = revocations_until.max(known_until);
+            later.result.compared.push(name.clone());
+            if has_run {
+                later.result.knows_the_end =
+                    continues && (source.is_final || later.result.knows_the_end);
+            }
+            if continues || has_run {
+                let changes = newer.ended_since(snapshot, input.genesis, &undecided)?;
+                found.push(((continues, source.is_required, has_run), changes));
+            }
+        }
+        // The data that the operator has named decides, or else the newest that continues the snapshot.
+        found.sort_by_key(|(rank, _)| *rank);
+        if let Some((_, deciding)) = found.pop_if(|((continues, ..), _)| *continues) {
+            later.changes = deciding;
+        }
+        for (_, changes) in found {
+            later.changes.add(changes);
         }
         let endings = cancellations(&undecided, &later.changes.cancelled, &later.erased);
         later.changes.endings.extend(endings);

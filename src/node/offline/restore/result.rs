@@ -34,8 +34,6 @@ pub struct RestoreResult {
     pub to_be_destroyed: Vec<String>,
     /// The newer data that was compared with the snapshot.
     pub compared: Vec<String>,
-    /// The newer data that belongs to another history. Only its erasures are repeated.
-    pub uncompared: Vec<String>,
     /// Whether compared data is taken to reach up to the end of the cluster.
     pub knows_the_end: bool,
     pub revocations_known_until: String,

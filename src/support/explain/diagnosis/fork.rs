@@ -299,7 +299,7 @@ mod tests {
             "{problem}"
         );
         assert!(
-            remedy.contains("snapshot restore node-2.snapshot") && remedy.contains("same digest"),
+            remedy.contains("aegis restore node-2.snapshot") && remedy.contains("same digest"),
             "{remedy}"
         );
         assert!(!remedy.contains("Warning"), "{remedy}");

@@ -6,7 +6,7 @@ use aegis_simulation::cluster::Cluster;
 use aegis_simulation::invariants::Invariants;
 use serde_json::{Value, json};
 
-use crate::support::{assert_tables_agree, begun, minutes};
+use crate::support::{assert_tables_agree, begun, minutes, seconds};
 
 const WORD: &str = "Xylophone9f27";
 
@@ -70,6 +70,7 @@ fn a_restore_names_a_lost_decision_and_the_old_folder_keeps_it() {
     let cluster = &mut begun(Cluster::with_committee());
     let terms = cluster.propose(1, "Roof");
     cluster.cli_ok("act set-ballot-retention default --days 30");
+    cluster.cli_ok("token issue --role reader --out reader.token");
     cluster.cli_ok("snapshot save old.aegis");
     cluster.approve(1, &terms);
     let certificate = cluster.certificate(1, "prop_1");
@@ -94,7 +95,14 @@ fn a_restore_names_a_lost_decision_and_the_old_folder_keeps_it() {
     cluster.cli_ok(stop);
     assert!(cluster.raises(2, "old_data").contains("replaced-1"));
 
-    restore(cluster, "c/node-1/store/replaced-1");
+    let other = cluster.decide(2, "Wall");
+    cluster.cli_ok("token end tok_1");
+    let said = restore(cluster, "c/node-1/store/replaced-1");
+    assert!(
+        said["lost_decisions"].to_string().contains(&other),
+        "{said}"
+    );
+    assert_eq!(said["ended_again"], json!(["token tok_1"]));
     assert_eq!(cluster.certificate(2, "prop_1"), certificate);
     let next = cluster.decide(2, "Door");
     cluster.certified(2, &next);
@@ -111,4 +119,33 @@ fn backups_in_one_file_and_in_several_are_rotated_together() {
     let files = fs::read_dir(cluster.world.path("saved")).unwrap();
     let extensions = files.map(|it| it.unwrap().path().extension().unwrap().to_owned());
     assert_eq!(Vec::from_iter(extensions), ["aegis"; 2]);
+}
+
+#[test]
+fn the_newest_rule_counts_and_a_deletion_from_any_node() {
+    let cluster = &mut begun(Cluster::of(3));
+    cluster.cli_ok("keygen ann.pem");
+    cluster.cli_ok("agent register ann --key ann.pem");
+    let ann = "--agent ann --key ann.pem";
+    let draft = cluster.cli_json(&format!("draft new --title {WORD} {ann}"));
+    cluster.cli_ok(&format!("draft new --title Kept {ann}"));
+    cluster.run_for(seconds(5));
+    cluster.cli_ok("snapshot save old.aegis");
+    cluster.cli_ok("act set-ballot-retention default --days 30");
+    cluster.cli_ok("snapshot save new.aegis");
+    cluster.cli_ok("act set-ballot-retention default");
+    cluster.lead(2);
+    cluster.settled();
+    cluster.kill(1);
+    cluster.cli_ok(&format!(
+        "draft delete {} --yes {ann}",
+        draft["draft_id"].as_str().unwrap()
+    ));
+
+    assert_eq!(restore(cluster, "old.aegis")["to_be_destroyed"], json!([]));
+    let drafts = cluster.cli_ok(&format!("draft list {ann}"));
+    assert!(
+        drafts.contains("Kept") && !drafts.contains(WORD),
+        "{drafts}"
+    );
 }

@@ -70,7 +70,13 @@ impl LaterState {
         if is_compared {
             self.tables.insert(table, key, value);
         }
-        let is_new = before.get(table, key)?.is_none();
+        let is_new = match before.get(table, key)? {
+            // After a restore, another closing can have the same ordinal.
+            Some(saved) if table == Table::Closings => {
+                ClosingRecord::decode(&saved)?.index != ClosingRecord::decode(value)?.index
+            }
+            saved => saved.is_none(),
+        };
         if let Some(kind) = counted.filter(|_| is_new) {
             *self.counts.entry(kind.to_owned()).or_default() += 1;
         }
@@ -150,7 +156,7 @@ fn lost_decision(
     before: &dyn Archive,
 ) -> Result<Option<String>, ArchiveError> {
     let fate = match query::proposal(before, closing.proposal)? {
-        Some(_) => "it can now get another outcome",
+        Some(_) => "its outcome can now be another one",
         None => "the proposal is lost too",
     };
     let (no, outcome, at) = (
