@@ -175,7 +175,7 @@ fn check_backup_whose_drafts_fail(four: &Four, folder: &str) {
     let stderr = String::from_utf8(output.stderr).unwrap();
     assert_eq!(output.status.code(), Some(1), "{stderr}");
     assert!(
-        stderr.contains("but the drafts are not") && !stderr.contains("nothing was saved"),
+        stderr.contains("but not the drafts") && !stderr.contains("nothing was saved"),
         "{stderr}"
     );
     assert_eq!(counts(), [snapshots + 1, drafts]);

@@ -126,6 +126,7 @@ async fn an_erased_reason_is_in_no_file_and_no_restore_shows_it() {
 
     // The backup from before contains the reason, but the list beside it says that it was erased.
     four.ok(&["snapshot", "save", &new]);
+    std::fs::remove_file(&new).unwrap();
     let keys = four.lose_everything(&[1, 2, 3, 4], 1);
     let operator = four.path("c/operator");
     let mut words = vec![

@@ -36,8 +36,10 @@ pub(crate) struct InPlaceArgs {
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &InPlaceArgs) -> Result<(), Failure> {
-    let first = ConfiguredNode::load(&args.to[0]).map_err(Failure::failed)?;
-    let mut scratch = ScratchFolder::inside(secret::parent(&first.config.storage.dir));
+    // A wrong configuration is reported after a damaged file, which has an exit code of its own.
+    let data_dir = ConfiguredNode::load(&args.to[0]).map(|node| node.config.storage.dir);
+    let mut scratch =
+        ScratchFolder::inside(secret::parent(data_dir.as_ref().unwrap_or(&args.file)));
     let backup = OpenedBackup::open(&mut context.console, &mut scratch, &args.file)?;
     let nodes = args
         .to

@@ -177,12 +177,18 @@ impl PieceSink for FilteredFile {
     }
 }
 
-/// Receives a snapshot or drafts, which end with their digest. Returns this digest and their length.
+pub(super) struct ReceivedStream {
+    pub(super) bytes: u64,
+    /// An error if the bytes do not end with their digest.
+    pub(super) digest: Result<Digest, Failure>,
+}
+
+/// Receives a snapshot or drafts.
 pub(super) async fn receive(
     mut stream: AnswerStream,
     sink: &mut impl PieceSink,
     mut count: ByteCount<'_>,
-) -> Result<(Digest, u64), Failure> {
+) -> Result<ReceivedStream, Failure> {
     let mut checker = StreamChecker::new();
     while let Some(piece) = stream.next().await? {
         checker.pass(&piece);
@@ -190,8 +196,10 @@ pub(super) async fn receive(
         count.at(checker.bytes);
     }
     count.finish();
-    let bytes = checker.bytes;
-    Ok((checker.finish().ok_or_else(damaged)?, bytes))
+    Ok(ReceivedStream {
+        bytes: checker.bytes,
+        digest: checker.finish().ok_or_else(damaged),
+    })
 }
 
 fn damaged() -> Failure {

@@ -13,7 +13,7 @@ use aegis_files::secret;
 use aegis_node::offline::{BackupPart, SnapshotSummary, snapshot_summary};
 use serde::Serialize;
 
-use super::filter::{self, FilteredFile, PieceSink as _};
+use super::filter::{self, FilteredFile, PieceSink as _, ReceivedStream};
 use super::one_file::OneFile;
 use super::source::SnapshotSource;
 use super::{lists, output};
@@ -63,7 +63,10 @@ impl BackupReceiver<'_> {
         if let Some(stream) = self.request_drafts(context).await.transpose() {
             let count = context.console.byte_count("drafts");
             let added = file.add(BackupPart::Drafts, async |file| {
-                filter::receive(stream?, file, count).await.map(drop)
+                filter::receive(stream?, file, count)
+                    .await?
+                    .digest
+                    .map(drop)
             });
             parts.push((BackupPart::Drafts, added.await.map_err(unsaved)?));
         }
@@ -128,7 +131,7 @@ impl BackupReceiver<'_> {
         download: &Download,
         stream: AnswerStream,
         label: &str,
-    ) -> Result<(Digest, u64), Failure> {
+    ) -> Result<ReceivedStream, Failure> {
         let mut file = FilteredFile::start(download, self.program, self.patience)?;
         let received =
             filter::receive(stream, &mut file, context.console.byte_count(label)).await?;
@@ -140,7 +143,7 @@ impl BackupReceiver<'_> {
         &self,
         context: &mut Context<'_>,
         download: Download,
-        (digest, bytes): (Digest, u64),
+        received: ReceivedStream,
         index: u64,
     ) -> Result<SavedContent, Failure> {
         let content = if self.program.is_empty() {
@@ -150,7 +153,8 @@ impl BackupReceiver<'_> {
                 })?,
             ))
         } else {
-            output::check(download.path(), bytes, self.program).map_err(unsaved)?;
+            let digest = received.digest.map_err(unsaved)?;
+            output::check(download.path(), received.bytes, self.program).map_err(unsaved)?;
             SavedContent::Filtered { digest, index }
         };
         // Only its owner may read a snapshot, since it contains the texts of all proposals.
@@ -181,7 +185,9 @@ impl BackupReceiver<'_> {
         };
         // A script may have moved or removed an earlier snapshot of this name, and left its drafts.
         let download = Download::begin_replacing(&drafts_file(self.file))?;
-        self.fill(context, &download, stream, "drafts").await?;
+        self.fill(context, &download, stream, "drafts")
+            .await?
+            .digest?;
         // Drafts are not compressed, so they may shrink to any length. They are kept only if the same program's output for
         // the snapshot passes its check.
         output::check_drafts(download.path(), self.program)?;

@@ -139,7 +139,7 @@ fn the_newest_rule_counts_and_a_deletion_from_any_node() {
     cluster.kill(1);
     cluster.cli_ok(&format!(
         "draft delete {} --yes {ann}",
-        draft["draft_id"].as_str().unwrap()
+        draft["id"].as_str().unwrap()
     ));
 
     assert_eq!(restore(cluster, "old.aegis")["to_be_destroyed"], json!([]));
