@@ -68,7 +68,8 @@ TOOLS = {
     "python3-pip": "project::packages::",
     "python3-yaml": "project::compose::",
     "python_modules": "extensions::tools::",
-    "ssh": "extensions::consent:: extensions::seal:: operations::disasters:: operations::life:: released::fifth::everything",
+    "ssh": """extensions::consent:: extensions::seal:: operations::disasters:: operations::life::
+        released::fifth::everything""",
     "sshd": "extensions::seal:: operations::disasters::",
     "systemd": "packaging::the_units_work",
     "tzdata": "cli::connection::schedule:: extensions::pages:: project::packages::",

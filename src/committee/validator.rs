@@ -297,7 +297,7 @@ impl ValidatorLoop {
         let mut reads = ledger_changed;
         while reads || !inputs.is_empty() || !self.to_check.is_empty() {
             if std::mem::take(&mut reads) || !self.to_check.is_empty() {
-                inputs.extend(self.read_ledger()?);
+                inputs = self.read_ledger(inputs)?;
             }
             self.compare_history()?;
             let now = self.now();
@@ -321,12 +321,12 @@ impl ValidatorLoop {
         Ok(())
     }
 
-    /// Reads the changes in the ledger. Starts the next epoch if the current one has ended and all its closings are
-    /// certified.
-    fn read_ledger(&mut self) -> Result<Vec<Input>, ValidatorError> {
+    /// Adds the changes in the ledger to `inputs`. Starts the next epoch if the current one has ended and all its closings are
+    /// certified. The earlier inputs are then dropped, since their messages were verified for the old committee.
+    fn read_ledger(&mut self, mut inputs: Vec<Input>) -> Result<Vec<Input>, ValidatorError> {
         let view = self.context.store.view();
         let to_check = std::mem::take(&mut self.to_check);
-        let inputs = self.read_closings(&view, to_check)?;
+        inputs.extend(self.read_closings(&view, to_check)?);
 
         if let Some(session) = &mut self.session {
             session.are_keys_settled = false;
@@ -343,7 +343,7 @@ impl ValidatorLoop {
         let (session, effects) = self.start_epoch(&view)?.unzip();
         self.session = session;
         self.compare_history()?;
-        let mut inputs = Vec::new();
+        let mut inputs = vec![Input::Wake];
         for effect in effects.into_iter().flatten() {
             inputs.extend(self.carry_out(effect)?);
         }

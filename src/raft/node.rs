@@ -370,7 +370,7 @@ impl RaftNode {
     }
 
     /// Returns false if this node knows a reason why even an honest leader could commit nothing: it has not been heard for
-    /// the time of an election, too few voters answer or have the right time, or this node's disk has stalled.
+    /// the time of an election, too few voters answer or have the right time, or this node's disk holds up a write.
     #[must_use]
     pub fn could_commit(&self, leader: NodeId) -> bool {
         let membership = Arc::clone(&self.core.metrics().borrow_watched().membership_config);
@@ -380,7 +380,7 @@ impl RaftNode {
         contacts.was_heard_within(leader, 2 * self.settings.election_timeout_max)
             && (leaderless.as_ref()).is_none_or(|it| it.answering.len() > it.silent.len())
             && !self.offsets.block_leader(followers, own, tolerance)
-            && self.disk_stall().is_none()
+            && !self.unfinished.is_held_up()
     }
 
     /// Returns true if a voter does not answer this node, and the others are no majority without the leader.

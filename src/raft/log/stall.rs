@@ -7,8 +7,8 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 /// A write has stalled if it takes this many times as long as usual. RocksDB holds writes back for several syncs when it
-/// replaces its log file.
-const STALL_FACTOR: u32 = 20;
+/// replaces its log file. With syncs of 500 ms, a leader must still hand over before the validators complain.
+const STALL_FACTOR: u32 = 10;
 const STALL_MIN: Duration = Duration::from_secs(3);
 const STALL_MAX: Duration = Duration::from_secs(30);
 const DURATIONS_KEPT: usize = 8;
@@ -32,6 +32,14 @@ impl UnfinishedWrites {
     pub(crate) fn begin(&self) -> UnfinishedWrite {
         self.times().began.push_back(Instant::now());
         UnfinishedWrite(self.clone())
+    }
+
+    /// Returns true if a write has waited for as long as would be a stall on a fast disk.
+    pub(crate) fn is_held_up(&self) -> bool {
+        self.times()
+            .began
+            .front()
+            .is_some_and(|began| began.elapsed() > STALL_MIN)
     }
 
     /// Returns how long the oldest write has been waiting, if it has stalled.

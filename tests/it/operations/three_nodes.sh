@@ -66,7 +66,7 @@ check_restore() {
 [[ $* == *10.0.0.2*take-data* ]] || exec ssh "$@"
 eval "$BREAK" | ssh "$@"
 END
-    BREAK='kill -9 $(</run/restore.pid)' THROUGH="bash /run/broken ${THROUGH#ssh}" refuses 137 'prop_2: approved' "(echo \$BASHPID >/run/restore.pid; exec $1)"
+    BREAK='xargs kill -9 </run/restore.pid' THROUGH="bash /run/broken ${THROUGH#ssh}" refuses 137 'prop_2: approved' "(echo \$BASHPID >/run/restore.pid; exec $1)"
     BREAK='head -c 9000' THROUGH="bash /run/broken ${THROUGH#ssh}" refuses 1 'run this command again' "$1"
     run "$1"
     said 'prop_2: approved'
