@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use crate::cluster::{Cluster, PATIENCE};
+use crate::cluster::{AGENTS, Cluster, PATIENCE};
 use crate::faults::restart;
 use crate::invariants::Invariant;
 
@@ -115,7 +115,16 @@ impl Rotation {
 }
 
 fn certified_subject(cluster: &mut Cluster, via: u64) -> String {
-    let subject = cluster.decide(via, "Subject");
+    let terms = cluster.propose(via, "Subject");
+    for voter in 1..=AGENTS {
+        // On slow disks a write can miss its deadline. A client then sends the same bytes again.
+        let vote = Cluster::signed(voter, &cluster.claims(&terms, voter, "for"));
+        cluster.until("the ballot is recorded", |it| {
+            it.try_post(via, "/votes", None, &vote)
+                .filter(|answer| answer.status < 300)
+        });
+    }
+    let subject = terms.proposal;
     cluster.certificate(via, &subject);
     subject
 }
