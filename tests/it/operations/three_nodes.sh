@@ -43,6 +43,7 @@ check_drill() {
 check_replacement() {
     refuses 1 'still runs node 2' "$1"
     crash 2
+    refuses 1 'still runs' "aegis restore /backup/monday.aegis --through '$THROUGH' --host=10.0.0.{4,2,5}"
     rm -r /disks/2/store/db
     refuses 4 'does not answer' "$1 --timeout 2"
     start 2
@@ -57,6 +58,7 @@ check_restore() {
     before=$(fingerprint /secure /disks)
     head -c -1 /backup/monday.aegis >/run/cut.aegis
     refuses 5 'incomplete or damaged' "${1/backup\/monday/run/cut}"
+    refuses 1 'incomplete or damaged' "$1 --newer /run/cut.aegis"
     run "$1 --dry-run"
     said 'prop_2: approved'
     [ "$before" = "$(fingerprint /secure /disks)" ] || fail 'a dry run has changed files'

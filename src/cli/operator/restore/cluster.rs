@@ -73,7 +73,13 @@ pub(super) fn run(
         sources.old.warnings.push(warning.to_owned());
     }
     let is_local = args.own.through.is_none();
-    let is_copy = !args.dry_run && runs_elsewhere(context, args, folder, &members)?;
+    let is_copy = !args.dry_run
+        && runs_elsewhere(
+            context,
+            folder,
+            &members,
+            keeps_nodes || args.new.hosts.is_empty(),
+        )?;
     let are_elsewhere = !keeps_nodes && !successors.nodes.iter().all(NodePlan::listens_on_loopback);
     if is_local && are_elsewhere && args.new.hosts.is_empty() && !args.dry_run {
         return Err(Failure::say(
@@ -137,16 +143,16 @@ pub(super) fn run(
 /// Returns true if the cluster has a leader, and shares no address with the restored one.
 fn runs_elsewhere(
     context: &Context<'_>,
-    args: &RestoreArgs,
     folder: &ClusterFolder,
     members: &[SavedMember],
+    replaces_nodes: bool,
 ) -> Result<bool, Failure> {
     let Ok(running) = block_on(running::ask(context, folder))? else {
         return Ok(false);
     };
     let mut addresses = running.status.members.iter().map(|it| &it.api_address);
     let is_apart = addresses.all(|address| members.iter().all(|it| it.api_address != *address));
-    if !is_apart && args.new.hosts.is_empty() {
+    if !is_apart && replaces_nodes {
         let what = format_args!(
             "node {} still runs; nothing was changed",
             running.status.node_id

@@ -19,7 +19,7 @@ use super::scratch::ScratchFolder;
 use crate::operator::backup_paths::{ONE_FILE, SNAPSHOT, drafts_file};
 use crate::operator::old_nodes::OldNodes;
 use crate::terminal::console::Console;
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 
 #[derive(Debug, Args)]
 pub(super) struct SourceArgs {
@@ -102,7 +102,8 @@ impl RestoreSources {
             });
             return Ok(());
         }
-        let newer = OpenedBackup::open(console, &mut self.scratch, path)?;
+        let newer = OpenedBackup::open(console, &mut self.scratch, path)
+            .map_err(|failure| failure.ending(Exit::Failed))?;
         self.members.clone_from(&newer.summary.members);
         self.add(newer, true, true)
     }
