@@ -3,6 +3,7 @@
 mod backup;
 mod cluster;
 pub(crate) mod in_place;
+mod named;
 mod planned;
 mod report;
 mod scratch;

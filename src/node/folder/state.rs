@@ -37,6 +37,7 @@ pub struct PresentNode {
     pub api_listen: SocketAddr,
     pub peers_listen: SocketAddr,
     pub last_restore: u64,
+    pub level_max: u32,
     pub settings: Settings,
     pub admin_token_check: u16,
 }
@@ -75,6 +76,7 @@ impl FolderState {
                 api_listen: config.api.listen,
                 peers_listen: config.peers.listen,
                 last_restore: node.last_restore()?,
+                level_max: config.known_level().number(),
                 settings: config.settings(),
                 admin_token_check: config.admin_token_check(),
             });

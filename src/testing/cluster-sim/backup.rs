@@ -29,7 +29,8 @@ impl Backup {
         }
         if self.command.is_none() && !self.is_saved {
             self.before = cluster.invariants.clients.clone();
-            self.file = format!("saved-{}.snap", cluster.now_ms());
+            let extension = *cluster.world.random.pick(&["snap", "aegis"]).unwrap();
+            self.file = format!("saved-{}.{extension}", cluster.now_ms());
             self.command = Some(cluster.spawn_cli(&format!("-o json snapshot save {}", self.file)));
         }
     }
@@ -42,7 +43,10 @@ impl Backup {
         });
         cluster.cli_ok("snapshot save newest.snap");
         let sent = cluster.invariants.clients.sent.clone();
-        cluster.restore(&self.file);
+        match cluster.world.random.chance(500) {
+            true => drop(cluster.restore(&self.file)),
+            false => drop(cluster.restore_in_place(&format!("restore {}", self.file))),
+        }
         cluster.invariants.clients = ClientHistory {
             sent,
             foreseen: BTreeMap::new(),

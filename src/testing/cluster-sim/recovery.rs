@@ -12,11 +12,12 @@ const WRITES_WITHIN: Duration = Duration::from_secs(10);
 const WRITES_BESIDE_FAULT_WITHIN: Duration = Duration::from_secs(20);
 const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
 /// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
-const EXPECTED: [&str; 6] = [
+const EXPECTED: [&str; 7] = [
     "voters_even",
     "committee_small",
     "level_kept_back",
     "backup_old",
+    "old_data",
     "disk_slow",
     "link_full",
 ];

@@ -5,7 +5,7 @@ use std::slice;
 
 use aegis_answers::RemedyCommand;
 use aegis_crypto::{Jwk, SeatCount};
-use aegis_ledger::{Genesis, Level};
+use aegis_ledger::Genesis;
 use aegis_node::folder::{ClusterFolder, NodePlan, SeatKey, StoreFolder};
 use aegis_node::offline::{RestorePlan, SavedMember};
 use serde::Serialize;
@@ -90,7 +90,7 @@ pub(super) fn run(
     }
     let plan = sources.plan(
         &mut context.console,
-        (genesis, Level::OFFERED),
+        genesis,
         &members,
         slice::from_ref(folder),
     )?;

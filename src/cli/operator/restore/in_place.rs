@@ -3,23 +3,22 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
-use aegis_config::Config;
 use aegis_crypto::Digest;
 use aegis_files::secret;
 use aegis_node::folder::{ClusterFolder, ConfiguredNode};
-use aegis_node::offline::{RestorePlan, SavedMember};
+use aegis_node::offline::RestorePlan;
 use anyhow::ensure;
 use clap::Args;
 use serde_json::json;
 
 use super::backup::OpenedBackup;
-use super::report;
 use super::scratch::ScratchFolder;
 use super::site::PlannedData;
 use super::sources::{RestoreSources, SourceArgs};
+use super::{named, report};
 use crate::connection::context::Context;
 use crate::operator::old_nodes::OldNodes;
-use crate::terminal::failure::{Exit, Failure};
+use crate::terminal::failure::Failure;
 
 #[derive(Debug, Args)]
 pub(crate) struct InPlaceArgs {
@@ -156,16 +155,23 @@ fn make_plan(
     if !args.sources.only_backup {
         sources.add_backups(&mut context.console)?;
     }
-    let (configs, old) = (
-        Vec::from_iter(nodes.iter().map(|it| it.config.clone())),
-        &mut sources.old,
-    );
-    let members = members(&configs, &sources.members)?;
-    old.warnings
-        .extend(unnamed_members(&configs, &members, &sources.members));
-    old.warnings
-        .extend(changed_members(&members, &sources.members));
+    let configs = Vec::from_iter(nodes.iter().map(|it| &it.config));
+    let (old, known) = (&mut sources.old, &sources.members);
+    let members = named::configured(&configs, known)?;
+    for id in known.iter().map(|it| it.id) {
+        if configs.iter().all(|it| it.node.id != id) {
+            old.warnings.push(format!("--to does not name node {id}. Nodes that are restored by separate commands refuse each other, so use `aegis restore`."));
+        }
+    }
+    if members.iter().any(|it| !known.contains(it)) {
+        let members = report::members_text(&members);
+        old.warnings.push(format!(
+            "`cluster.members` differs from the snapshot, so the cluster now has these nodes:
+{members}"
+        ));
+    }
     for node in nodes {
+        sources.level_max = sources.level_max.min(node.config.known_level());
         old.restores = old
             .restores
             .max(node.last_restore().map_err(Failure::failed)?);
@@ -193,97 +199,9 @@ fn make_plan(
                 .to_owned(),
         );
     }
-    let plan = sources.plan(
-        &mut context.console,
-        (&genesis, configs[0].known_level()),
-        &members,
-        &folders,
-    )?;
+    let plan = sources.plan(&mut context.console, &genesis, &members, &folders)?;
     for folder in &folders {
         folder.remember_restore(&[], &[], &members, &plan.result)?;
     }
     Ok(plan)
-}
-
-/// If all nodes are founding members, returns the founding members that are left, since `aegis init --rebuild` may have
-/// changed them. Otherwise returns the named nodes, with the roles that they had.
-fn members(configs: &[Config], known: &[SavedMember]) -> Result<Vec<SavedMember>, Failure> {
-    if let [first, ..] = configs
-        && configs.iter().all(Config::is_founding_member)
-    {
-        if configs
-            .iter()
-            .any(|it| it.cluster.members != first.cluster.members)
-        {
-            return Err(Failure::say(
-                Exit::Failed,
-                "the configurations have different `cluster.members`",
-            ));
-        }
-        let is_left =
-            |id| configs.iter().any(|it| it.node.id == id) || known.iter().any(|it| it.id == id);
-        let founders = first
-            .cluster
-            .members
-            .iter()
-            .filter(|founder| is_left(founder.id));
-        let founders = founders.map(|founder| SavedMember {
-            id: founder.id,
-            name: founder.name.clone(),
-            voter: !founder.witness,
-            peer_address: founder.peer_address.clone(),
-            api_address: founder.api_address.clone(),
-        });
-        return Ok(founders.collect());
-    }
-    let members = configs.iter().map(|config| {
-        let id = config.node.id;
-        let member = known.iter().find(|member| member.id == id);
-        member.cloned().ok_or_else(|| {
-            let what =
-                format_args!("node {id} is not among the founding members, nor in the snapshot");
-            Failure::say(Exit::Failed, what)
-                .advise("restore with `aegis restore --plan`, and name the nodes with --voters")
-        })
-    });
-    members.collect()
-}
-
-/// Warns if not all members get a data folder, or if the cluster had further ones.
-fn unnamed_members(
-    configs: &[Config],
-    members: &[SavedMember],
-    known: &[SavedMember],
-) -> Option<String> {
-    let all: BTreeSet<_> = members
-        .iter()
-        .chain(known)
-        .map(|member| member.id)
-        .collect();
-    let missing = all
-        .into_iter()
-        .filter(|id| configs.iter().all(|config| config.node.id != *id));
-    let missing: Vec<_> = missing.map(|id| format!("node {id}")).collect();
-    (!missing.is_empty()).then(|| {
-        format!(
-            "--to does not name {}. Nodes that are restored by separate commands refuse each other.\nIf the nodes \
-             are on several machines, delete the new data folders, and use `aegis restore --plan`.",
-            missing.join(", ")
-        )
-    })
-}
-
-/// Names the members that `cluster.members` describes in another way than the snapshot.
-fn changed_members(members: &[SavedMember], known: &[SavedMember]) -> Vec<String> {
-    let changed = members.iter().filter(|member| !known.contains(member));
-    let changed = changed.map(|member| {
-        let before = known.iter().find(|it| it.id == member.id);
-        format!(
-            "node {} is now {}, as `cluster.members` says. Before, it was {}. `aegis restore --plan` keeps the members.",
-            member.id,
-            report::place(member),
-            before.map_or("no member".to_owned(), report::place)
-        )
-    });
-    changed.collect()
 }

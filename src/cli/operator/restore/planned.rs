@@ -3,13 +3,12 @@
 use std::path::Path;
 
 use aegis_answers::quoted;
-use aegis_ledger::{Genesis, Level};
-use aegis_node::folder::{ClusterFolder, Register};
-use aegis_node::offline::SavedMember;
+use aegis_ledger::Genesis;
+use aegis_node::folder::ClusterFolder;
 use serde_json::json;
 
 use super::sources::RestoreSources;
-use super::{KeptNodes, report};
+use super::{KeptNodes, named, report};
 use crate::connection::context::Context;
 use crate::operator::backup_paths::settings_file;
 use crate::terminal::failure::{Exit, Failure};
@@ -33,10 +32,19 @@ pub(super) fn run(
                 .advise("start the node, and run `aegis --stale snapshot save`"),
         );
     }
-    let members = members(args, &sources.members, &folder.register()?)?;
+    let voters = args.voters.iter().map(|id| (*id, Some(true)));
+    let learners = args.learners.iter().map(|id| (*id, Some(false)));
+    let members = match args.voters.is_empty() {
+        true => sources.members.clone(),
+        false => named::members(
+            voters.chain(learners),
+            &sources.members,
+            &folder.register()?,
+        )?,
+    };
     let plan = sources.plan(
         &mut context.console,
-        (genesis, Level::OFFERED),
+        genesis,
         &members,
         std::slice::from_ref(folder),
     )?;
@@ -86,46 +94,4 @@ pub(super) fn run(
         name(file),
     ));
     Ok(())
-}
-
-/// Returns the members that the options name, or else the known ones. A node that joined after the snapshot is found in
-/// the register.
-fn members(
-    args: &KeptNodes,
-    known: &[SavedMember],
-    register: &Register,
-) -> Result<Vec<SavedMember>, Failure> {
-    if args.voters.is_empty() {
-        return Ok(known.to_vec());
-    }
-    let voters = args.voters.iter().map(|id| (*id, true));
-    let named = voters.chain(args.learners.iter().map(|id| (*id, false)));
-    let mut members: Vec<SavedMember> = Vec::new();
-    for (id, voter) in named {
-        if members.iter().any(|member| member.id == id) {
-            return Err(Failure::say(
-                Exit::Usage,
-                format_args!("node {id} is named twice"),
-            ));
-        }
-        let recorded = || {
-            let node = register.nodes.get(&id)?;
-            Some(SavedMember {
-                id,
-                name: format!("node-{id}"),
-                voter,
-                peer_address: node.peer_address.clone()?,
-                api_address: node.api_address.clone(),
-            })
-        };
-        let member = known.iter().find(|member| member.id == id).cloned();
-        let member = member.or_else(recorded).ok_or_else(|| {
-            let what =
-                format_args!("neither the snapshot nor the operator's folder knows node {id}");
-            Failure::say(Exit::NotFound, what)
-                .advise("name newer data that has the node with --newer")
-        })?;
-        members.push(SavedMember { voter, ..member });
-    }
-    Ok(members)
 }

@@ -86,13 +86,13 @@ pub(super) fn ended_text(restored: &RestoreResult) -> String {
 }
 
 pub(super) fn members_text(members: &[SavedMember]) -> String {
-    let lines = members
-        .iter()
-        .map(|member| format!("  node {} {}", member.id, place(member)));
+    let lines = members.iter().map(|member| {
+        let role = if member.voter { "with" } else { "without" };
+        format!(
+            "  node {} at {}, {role} a vote",
+            member.id,
+            plain(&member.api_address)
+        )
+    });
     lines.collect::<Vec<_>>().join("\n")
-}
-
-pub(super) fn place(member: &SavedMember) -> String {
-    let role = if member.voter { "with" } else { "without" };
-    format!("at {}, {role} a vote", plain(&member.api_address))
 }

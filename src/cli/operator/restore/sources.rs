@@ -46,6 +46,8 @@ pub(super) struct RestoreSources {
     pub(super) members: Vec<SavedMember>,
     /// The summaries of all newer data, apart from an export of the audit log.
     pub(super) later: Vec<SnapshotSummary>,
+    /// The highest level that all nodes accept.
+    pub(super) level_max: Level,
     newer: Vec<NewerSource>,
     drafts: Option<PathBuf>,
     lists: BTreeSet<PathBuf>,
@@ -72,6 +74,7 @@ impl RestoreSources {
         let mut sources = Self {
             members: backup.summary.members.clone(),
             later: Vec::new(),
+            level_max: Level::LATEST,
             newer: Vec::new(),
             drafts: args.drafts.clone().or(beside),
             lists: backup
@@ -204,11 +207,11 @@ impl RestoreSources {
         }
     }
 
-    /// `known` is the highest level that the nodes support. `folders` are the copies of the cluster's folder.
+    /// `folders` are the copies of the cluster's folder.
     pub(super) fn plan(
         &mut self,
         console: &mut Console,
-        (genesis, known): (&Genesis, Level),
+        genesis: &Genesis,
         members: &[SavedMember],
         folders: &[ClusterFolder],
     ) -> Result<RestorePlan, Failure> {
@@ -222,7 +225,7 @@ impl RestoreSources {
             files: self.files(),
             genesis,
             members,
-            known,
+            known: self.level_max,
             newer: &self.newer,
             lists: &Vec::from_iter(self.lists.iter().cloned()),
             administrator: administrator.as_ref(),

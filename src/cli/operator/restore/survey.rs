@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use aegis_config::SettingsReport;
+use aegis_ledger::Level;
 use aegis_node::folder::{ClusterFolder, FolderError, FolderState, PresentNode, split_address};
 use aegis_node::offline::{SavedMember, SnapshotSummary, StoredData, restores_before};
 
@@ -37,6 +38,10 @@ pub(super) fn survey(
     sources.old.add_register(&register, is_same);
     sources.old.restores = sources.old.restores.max(register.restores);
     let mut successors = Successors::plan(&args.new, &members, &sources.old.facts)?;
+    // With other hosts, the folders on this machine may be those of a cluster that is meant to stay.
+    let creates_all = through.is_none()
+        && !args.new.hosts.is_empty()
+        && !was_interrupted(folder, &successors.members(), register.restores)?;
     let (mut sites, mut states) = (Vec::new(), Vec::new());
     for node in &successors.nodes {
         let site = NodeSite::of(through, folder, node.id, &node.host)?;
@@ -49,8 +54,7 @@ pub(super) fn survey(
                 Failure::say(Exit::Usage, what).advise("give each node a --host of its own")
             );
         }
-        // With other hosts, the folders on this machine may be those of a cluster that is meant to stay.
-        let state = match through.is_none() && !args.new.hosts.is_empty() {
+        let state = match creates_all {
             true => FolderState::default(),
             false => site
                 .state(context, args.dry_run)
@@ -90,6 +94,23 @@ pub(super) fn survey(
     });
     sources.old.settings.add(reports.collect());
     Ok((successors, sites))
+}
+
+/// Returns true if the last restore has created the first of these nodes on this machine, but not the last one.
+fn was_interrupted(
+    folder: &ClusterFolder,
+    members: &[SavedMember],
+    restores: u64,
+) -> Result<bool, Failure> {
+    let [first, .., last] = members else {
+        return Ok(false);
+    };
+    let state = NodeSite::Local(folder.node(first.id))
+        .ask_state()?
+        .unwrap_or_default();
+    let is_restored =
+        |it: &StoredData| it.members == members && restores_before(it.position.index) == restores;
+    Ok(restores > 0 && !folder.node(last.id).exists() && state.data.iter().any(is_restored))
 }
 
 /// Reads every node, since one may lag or lie. Drafts change without a log entry, so data with the backup's index can be newer.
@@ -174,6 +195,8 @@ fn learn(
         );
         return Err(Failure::say(Exit::Failed, what));
     }
+    let level_max = Level::from_number(node.level_max).unwrap_or(Level::LATEST);
+    sources.level_max = sources.level_max.min(level_max);
     if node.is_running {
         old.warnings.push(format!(
             "node {} runs, so its data was not compared. Stop it before a restore.",

@@ -147,7 +147,7 @@ fn revival(examined: &Examination<'_>, member: &Member) -> String {
 /// Says how to replace node `old` by a node with the number `new`.
 pub(super) fn replacement(old: u64, new: Option<u64>) -> String {
     format!(
-        "create a node with {} (add --host if the machine is lost too), start it, and run {}",
+        "create a node with {} (add --host if the machine is lost too), start it, and run {} (with --through in place of --with, it creates the node itself)",
         RemedyCommand::AddSuccessor { old, id: new },
         RemedyCommand::Replace { old, new }
     )

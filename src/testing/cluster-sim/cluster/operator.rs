@@ -128,6 +128,17 @@ impl Cluster {
         said
     }
 
+    /// Stops all nodes, runs a command that restores them in their folders, and starts them. The invariants begin anew.
+    pub fn restore_in_place(&mut self, line: &str) -> Value {
+        for id in self.running() {
+            self.kill(id);
+        }
+        let said = self.cli_json(line);
+        self.invariants = Invariants::default();
+        self.start_all();
+        said
+    }
+
     pub fn is_ready(&mut self, id: u64) -> bool {
         self.get_root(id, "/readyz")
             .is_some_and(|it| it.status == 200)

@@ -3,7 +3,6 @@
 use std::fs;
 
 use aegis_simulation::cluster::Cluster;
-use aegis_simulation::invariants::Invariants;
 use serde_json::{Value, json};
 
 use crate::support::{assert_tables_agree, begun, minutes, seconds};
@@ -14,14 +13,12 @@ fn restore(cluster: &mut Cluster, options: &str) -> Value {
     for id in cluster.running() {
         cluster.kill(id);
     }
-    let [mut tried, done] =
-        [" --dry-run", ""].map(|dry| cluster.cli_json(&format!("restore {options}{dry}")));
+    let mut tried = cluster.cli_json(&format!("restore {options} --dry-run"));
+    let done = cluster.restore_in_place(&format!("restore {options}"));
     for name in ["dry_run", "incarnation", "old_data"] {
         tried[name] = done[name].clone();
     }
     assert_eq!(tried, done);
-    cluster.invariants = Invariants::default();
-    cluster.start_all();
     done
 }
 
@@ -148,4 +145,21 @@ fn the_newest_rule_counts_and_a_deletion_from_any_node() {
         drafts.contains("Kept") && !drafts.contains(WORD),
         "{drafts}"
     );
+}
+
+#[test]
+fn a_restore_that_has_created_only_some_folders_runs_again() {
+    let cluster = &mut begun(Cluster::of(3));
+    let proposal = cluster.decide(1, "Roof");
+    cluster.cli_ok("snapshot save old.aegis");
+    for id in 1..=3 {
+        cluster.kill(id);
+        fs::remove_dir_all(cluster.file(id, "")).unwrap();
+    }
+    let line = "restore old.aegis --host 127.0.0.1 --host 127.0.0.2 --host 127.0.0.3";
+    cluster.cli_ok(line);
+    assert_ne!(cluster.cli(line).code, Some(0));
+    fs::remove_dir_all(cluster.file(3, "")).unwrap();
+    cluster.restore_in_place(line);
+    cluster.get(3, &format!("/proposals/{proposal}")).is(200);
 }
