@@ -162,7 +162,7 @@ bench-committee: release ## Measure certified decisions with four local nodes
 .PHONY: simulate
 simulate: deps ## Run a whole cluster in virtual time with the faults of SEED (default 1), and print the trace
 	@scripts/cargo build $(DEV) $(SIMULATION)
-	@"$(CARGO_TARGET_DIR)/debug/aegis-simulate" $(or $(SEED),1)
+	@"$(CARGO_TARGET_DIR)/debug/aegis-simulate" $(if $(LIAR),--liar) $(or $(SEED),1)
 
 .PHONY: soak
 soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each; the clusters begin at SEED
@@ -170,7 +170,7 @@ soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each
 	AEGIS_SIM_SEEDS=$(or $(SEEDS),1000) scripts/cargo test $(DEV) --lib -- both_verifiers_agree
 	AEGIS_SIM_SEEDS=$(or $(SEEDS),100) scripts/cargo test $(DEV) --test ledger -- only_certified_sums
 	scripts/cargo build --release $(DEV) $(SIMULATION)
-	"$(CARGO_TARGET_DIR)/release/aegis-simulate" $(or $(SEED),1) --seeds $(or $(SEEDS),1000)
+	"$(CARGO_TARGET_DIR)/release/aegis-simulate" $(if $(LIAR),--liar) $(or $(SEED),1) --seeds $(or $(SEEDS),1000)
 
 .PHONY: life
 life: release ## As root, run a cluster with all features and faults for MINUTES (default 60); SEED repeats a run

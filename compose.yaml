@@ -81,7 +81,7 @@ services:
     user: root
     working_dir: /cluster
     environment:
-      AEGIS_ENDPOINT: https://node-1:8003,https://node-2:8003,https://node-3:8003,https://node-4:8003
+      AEGIS_ENDPOINT: https://node-1:8003,https://node-2:8003,https://node-3:8003
       AEGIS_TOKEN_FILE: /cluster/operator/admin.token
     volumes: ["cluster:/cluster"]
 

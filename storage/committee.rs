@@ -153,6 +153,17 @@ pub(crate) fn read(database: &Database, key: &[u8]) -> Result<Option<Vec<u8>>, C
         .map_err(|error| CommitteeReadError::damaged(key, error))
 }
 
+pub(crate) fn records(
+    database: &Database,
+    prefix: &[u8],
+) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
+    let mut records = Vec::new();
+    visit(database, prefix, |key, value| {
+        records.push((key.to_vec(), value.to_vec()))
+    })?;
+    Ok(records)
+}
+
 /// Checks the written records whose keys start with `prefix`, and visits them in ascending order of their keys.
 pub(crate) fn visit(
     database: &Database,

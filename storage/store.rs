@@ -221,11 +221,7 @@ impl Store {
         &self,
         prefix: &[u8],
     ) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
-        let mut records = Vec::new();
-        committee::visit(&self.inner.database, prefix, |key, value| {
-            records.push((key.to_vec(), value.to_vec()));
-        })?;
-        Ok(records)
+        committee::records(&self.inner.database, prefix)
     }
 
     /// Returns a committee record. The result may include a write that is not durable yet, so a seat must not sign

@@ -9,6 +9,7 @@ use rocksdb::{ReadOptions, SnapshotWithThreadMode};
 use self_cell::self_cell;
 
 use crate::applied::Applied;
+use crate::committee::{self, CommitteeReadError, CommitteeRow};
 use crate::generation::{Generation, GenerationReader};
 use crate::identity::Identity;
 use crate::schema::Db;
@@ -59,6 +60,14 @@ impl StoreView {
     #[must_use]
     pub fn identity(&self) -> &Identity {
         &self.frozen.borrow_owner().database().identity
+    }
+
+    /// Returns the committee's records as they are now. They are not part of the tables.
+    pub fn committee_records(
+        &self,
+        prefix: &[u8],
+    ) -> Result<Vec<CommitteeRow>, CommitteeReadError> {
+        committee::records(self.frozen.borrow_owner().database(), prefix)
     }
 
     pub(crate) fn reader(&self) -> GenerationReader<'_> {

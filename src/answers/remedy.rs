@@ -57,18 +57,11 @@ pub enum RemedyCommand<'a> {
     RestoreSurvivor {
         id: u64,
     },
-    /// Restores the cluster from the file that [`Self::SaveOwnState`] has saved from node `from`.
-    RestoreOwnState {
-        from: u64,
-    },
+    /// Restores the cluster from the data on which the seats agree.
+    RestoreFromNodes,
     NameDeciders,
     /// Repeats a halted vote.
     Resume,
-    /// Saves the state of one node, which need not be that of the leader.
-    SaveOwnState {
-        id: u64,
-        endpoint: &'a str,
-    },
     SaveSnapshot,
     Status,
     Trust {
@@ -133,15 +126,7 @@ impl RemedyCommand<'_> {
                 format!("aegis cluster replace {old} --with {new}")
             }
             Self::RestoreSurvivor { id } => format!("aegis restore --survivor {id}"),
-            Self::RestoreOwnState { from } => {
-                format!("aegis restore node-{from}.snapshot --only-backup")
-            }
-            Self::SaveOwnState { id, endpoint } => {
-                format!(
-                    "aegis snapshot save node-{id}.snapshot --stale --endpoint {}",
-                    quoted(endpoint)
-                )
-            }
+            Self::RestoreFromNodes => "aegis restore --from-nodes".to_owned(),
             Self::NameDeciders => "aegis act name-deciders AGENTS".to_owned(),
             Self::Resume => "aegis act resume PROPOSAL".to_owned(),
             Self::SaveSnapshot => "aegis snapshot save --into .".to_owned(),

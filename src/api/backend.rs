@@ -8,6 +8,7 @@ use std::io;
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_answers::cluster::NodeSettings;
 pub use aegis_answers::cluster::{
     Absence, AutopilotStatus, Hindrance, KeptBack, Leadership, Member, MemberRole, MemberState,
     NewLearner, NodeAddresses, NodeNumber, TablesComparison,
@@ -25,6 +26,9 @@ use tokio::sync::watch;
 
 use crate::directory::AgentChanges;
 
+/// The caller's token or signed statement, which the leader [checks](crate::CallerCheck) again.
+pub type Credential = zeroize::Zeroizing<String>;
+
 /// The node and the cluster behind the API.
 pub trait Backend: Send + Sync + 'static {
     /// The genesis document, which identifies the cluster and is its root of trust.
@@ -33,7 +37,11 @@ pub trait Backend: Send + Sync + 'static {
     /// Writes an entry to the log and returns once it is applied. A node that does not lead forwards the entry. Every
     /// entry is idempotent (a ballot by its bytes, others by a request key), so the implementation can repeat an entry
     /// with an unknown result until its deadline.
-    fn submit(&self, entry: Entry) -> BoxFuture<'_, Result<Answer, SubmitError>>;
+    fn submit(
+        &self,
+        entry: Entry,
+        credential: Credential,
+    ) -> BoxFuture<'_, Result<Answer, SubmitError>>;
 
     /// Like [`submit`](Self::submit), for an entry with ballots that this node has verified.
     fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>>;
@@ -78,8 +86,11 @@ pub trait Backend: Send + Sync + 'static {
     /// The state of the node and its cluster, as far as the node knows.
     fn status(&self) -> NodeStatus;
 
-    /// Returns the digests of the authorities' certificates in the node's file.
-    fn authorities(&self) -> BoxFuture<'_, Vec<Digest>>;
+    /// Returns the settings of a member, by default of this node.
+    fn settings(
+        &self,
+        member: Option<NodeNumber>,
+    ) -> BoxFuture<'_, Result<NodeSettings, ChangeError>>;
 
     /// Returns the health reports of this node and of the members that answer.
     fn readings(&self) -> BoxFuture<'_, ClusterReadings>;
@@ -100,20 +111,31 @@ pub trait Backend: Send + Sync + 'static {
     /// Hands the leadership over and answers once `to` leads, or fails by `deadline`.
     fn transfer_leader(
         &self,
+        token: Credential,
         to: NodeNumber,
         deadline: Duration,
     ) -> BoxFuture<'_, Result<Leadership, ChangeError>>;
 
     /// Adds a node that receives the log and does not vote; answers once the change is
     /// committed.
-    fn add_learner(&self, learner: NewLearner) -> BoxFuture<'_, Result<(), ChangeError>>;
+    fn add_learner(
+        &self,
+        token: Credential,
+        learner: NewLearner,
+        standby: Option<bool>,
+    ) -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// Makes a learner a voter; answers once the change is committed.
-    fn promote(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>>;
+    fn promote(
+        &self,
+        token: Credential,
+        node: NodeNumber,
+    ) -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// Changes a member's addresses; answers once the change is committed.
     fn relocate(
         &self,
+        token: Credential,
         node: NodeNumber,
         addresses: NodeAddresses,
     ) -> BoxFuture<'_, Result<(), ChangeError>>;
@@ -128,19 +150,29 @@ pub trait Backend: Send + Sync + 'static {
     fn refresh_seats(&self) -> BoxFuture<'_, ()>;
 
     /// Takes a node out of the cluster; answers once the change is committed.
-    fn remove(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>>;
+    fn remove(&self, token: Credential, node: NodeNumber)
+    -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// Accepts a node as leader again, after this node stopped accepting it because validators had complained about it.
-    /// Changes nothing if the node may lead already.
-    fn trust(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>>;
+    /// Changes nothing if the node may lead already. With `member`, that member does so instead of this node.
+    fn trust(
+        &self,
+        token: Credential,
+        node: NodeNumber,
+        member: Option<NodeNumber>,
+    ) -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// If `holds` is true, keeps the cluster's level from rising, so that all nodes can still return to an older
     /// version. Otherwise lets it rise again.
-    fn hold_level(&self, holds: bool) -> BoxFuture<'_, Result<(), ChangeError>>;
+    fn hold_level(&self, token: Credential, holds: bool) -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// Raises the cluster to the next level now, even if the members in `without` do not support that level. A member
     /// that does not support it stops until it is upgraded.
-    fn raise_level(&self, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>>;
+    fn raise_level(
+        &self,
+        token: Credential,
+        without: Vec<NodeNumber>,
+    ) -> BoxFuture<'_, Result<(), ChangeError>>;
 
     /// Asks every member for the digest of its tables after a log entry.
     fn comparison(&self, index: u64) -> BoxFuture<'_, Result<TablesComparison, ChangeError>>;
@@ -210,6 +242,9 @@ pub enum SubmitError {
         "this node has lost files of its data folder, and accepts no writes; its operator must run `aegis doctor`"
     )]
     FilesLost,
+    /// Nothing was written.
+    #[error("{UNAUTHORIZED}")]
+    Unauthorized,
     /// The entry may or may not have been written.
     #[error("it is not known whether the write happened")]
     Unknown,
@@ -227,6 +262,9 @@ pub enum SubmitError {
     #[error("{0}, but validators keep the ballot")]
     Held(Box<SubmitError>),
 }
+
+const UNAUTHORIZED: &str = "the leader does not accept the token or the signature: it has just ended, or the nodes \
+                            have different values of `cluster.admin_token_sha256`";
 
 const FORKED: &str = "the cluster's history has forked, so this node accepts no writes and answers only stale reads; \
                       its operator must run `aegis doctor`";
@@ -381,6 +419,8 @@ pub struct Contradiction {
 /// Why a change of leadership, membership or level failed.
 #[derive(Debug, thiserror::Error)]
 pub enum ChangeError {
+    #[error("{UNAUTHORIZED}")]
+    Unauthorized,
     /// There is no such member.
     #[error("node {node} is not a member")]
     UnknownMember { node: NodeNumber },

@@ -26,13 +26,14 @@ mod settings;
 pub use aegis_answers::bundle;
 pub use backend::{
     Absence, Alarm, AutopilotStatus, Backend, ChangeError, ClusterReadings, Consistency,
-    Contradiction, HealthPart, Hindrance, KeptBack, Leadership, LedgerView, LevelStanding,
-    LiveSnapshot, Member, MemberRole, MemberState, NewLearner, NodeAddresses, NodeNumber, NodeRole,
-    NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
-    TablesComparison,
+    Contradiction, Credential, HealthPart, Hindrance, KeptBack, Leadership, LedgerView,
+    LevelStanding, LiveSnapshot, Member, MemberRole, MemberState, NewLearner, NodeAddresses,
+    NodeNumber, NodeRole, NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream,
+    SubmitError, TablesComparison,
 };
 pub use directory::AgentChanges;
 pub use edge::{Edge, NoRandomness, RenderMetrics};
 pub use quorum::{Quorum, QuorumOutlook, VoterChange, outlook};
 pub use routes::openapi;
+pub use service::forwarded::{CallerCheck, ClusterOperator};
 pub use settings::{ApiSettings, EventLimits, RateLimits};

@@ -435,6 +435,7 @@ impl From<SubmitError> for Problem {
                 format!("no leader accepted the write, and nothing was written. {detail}"),
                 retry_after,
             ),
+            SubmitError::Unauthorized => Self::unauthenticated(error.to_string()),
             SubmitError::Forked | SubmitError::FilesLost => Self::no_leader(error.to_string(), REPAIR_RETRY),
             SubmitError::Unknown => Self::new(
                 StatusCode::GATEWAY_TIMEOUT,
@@ -545,6 +546,7 @@ impl From<ChangeError> for Problem {
                 "change_timed_out",
                 format!("{error}; it may still happen. GET /status shows the result"),
             ),
+            ChangeError::Unauthorized => Self::unauthenticated(error.to_string()),
             ChangeError::Stopping => Self::stopping(),
             ChangeError::Failed { .. } => {
                 tracing::error!(%error, "change of the cluster failed");

@@ -10,6 +10,7 @@ pub(crate) mod batch;
 mod caller;
 mod changes;
 mod draft_access;
+pub(crate) mod forwarded;
 mod keys;
 mod members;
 mod orders;
@@ -171,18 +172,21 @@ impl Service {
         })
     }
 
-    /// Writes an entry to the log and returns its receipt.
+    /// Writes an entry to the log and returns its receipt. `statement` is the signed one that authorises it, if there is one.
     async fn submit(
         &self,
-        identity: &CallerIdentity,
+        caller: &ApiCaller<'_>,
         entry: Entry,
+        statement: Option<&str>,
     ) -> Result<(LogIndex, Receipt), Problem> {
+        let identity = caller.identity;
+        let credential = statement.map_or_else(|| caller.credential(), |it| it.to_owned().into());
         identity.identify(&entry.principal);
         self.check_level(entry.command.level()).await?;
         self.rates.admit_write(identity)?;
         let _share = self.take_write_share(identity)?;
         let repeat = entry.request.is_some().then(|| entry.clone());
-        let answer = self.backend.submit(entry).await?;
+        let answer = self.backend.submit(entry, credential).await?;
         if answer.is_refused() {
             self.rates.count_refusal(identity);
         }
@@ -211,7 +215,7 @@ impl Service {
             request: Some(self.key(caller)?),
             command,
         };
-        self.submit(caller.identity, entry).await
+        self.submit(caller, entry, None).await
     }
 
     /// Fails if the cluster's level is too low: it may still have older nodes that cannot read the command.

@@ -1,6 +1,5 @@
 //! The settings of the API.
 
-use std::collections::BTreeMap;
 use std::num::NonZeroU32;
 use std::time::Duration;
 
@@ -41,9 +40,6 @@ pub struct ApiSettings {
     /// The limits of the HTTP listener.
     pub http: HttpLimits,
     pub events: EventLimits,
-    /// The node's settings by their keys in its configuration, for `GET /cluster/settings`.
-    pub reported: BTreeMap<String, serde_json::Value>,
-    pub admin_token_check: u16,
 }
 
 impl ApiSettings {
@@ -63,8 +59,6 @@ impl ApiSettings {
             traces: false,
             http: HttpLimits::default(),
             events: EventLimits::default(),
-            reported: BTreeMap::new(),
-            admin_token_check: 0,
         }
     }
 

@@ -29,7 +29,17 @@ impl Client {
         &self,
         learner: &NewLearner,
     ) -> Result<Answer<MembershipChanged>, ClientError> {
-        Answer::parse(self.post(cluster::ADD_LEARNER.template(), learner).await?)
+        self.add_learner_as(learner, None).await
+    }
+
+    /// Like [`Self::add_learner`]. `standby` says whether the autopilot may give the node a vote.
+    pub async fn add_learner_as(
+        &self,
+        learner: &NewLearner,
+        standby: Option<bool>,
+    ) -> Result<Answer<MembershipChanged>, ClientError> {
+        let target = cluster::ADD_LEARNER.target().with_some("standby", standby);
+        Answer::parse(self.post(target.as_str(), learner).await?)
     }
 
     /// Makes a learner a voter. Without `force`, it is refused if the next failure would then stop the cluster.
@@ -69,6 +79,16 @@ impl Client {
     /// Tells the node that answers to accept another node as its leader again.
     pub async fn trust_node(&self, id: NodeNumber) -> Result<NodeAnswer, ClientError> {
         self.delete(cluster::TRUST.of(id).as_str()).await
+    }
+
+    /// Like [`Self::trust_node`], for another member than the one that answers. Nodes before 0.6.0 ignore `member`.
+    pub async fn trust_node_on(
+        &self,
+        id: NodeNumber,
+        member: NodeNumber,
+    ) -> Result<NodeAnswer, ClientError> {
+        self.delete(cluster::TRUST.of(id).with("member", member).as_str())
+            .await
     }
 
     /// Raises the level now. Members in `without` that do not support it stop until they are upgraded.
@@ -132,6 +152,15 @@ impl Client {
     /// Reads the settings of the node that answers.
     pub async fn node_settings(&self) -> Result<Answer<cluster::NodeSettings>, ClientError> {
         self.read(&cluster::SETTINGS.target()).await
+    }
+
+    /// Reads the settings of a member through the node that answers.
+    pub async fn member_settings(
+        &self,
+        member: NodeNumber,
+    ) -> Result<Answer<cluster::NodeSettings>, ClientError> {
+        self.read(&cluster::SETTINGS.target().with("member", member))
+            .await
     }
 
     /// Downloads the list of the drafts and comments that were deleted, as the node that answers knows it.

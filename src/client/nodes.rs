@@ -185,7 +185,6 @@ pub struct Client {
     space: Option<aegis_ledger::Name>,
     /// Whether any node may answer reads from its own data, without asking the leader. Such a client cannot write.
     stale: bool,
-    /// The header `Authorization` that is sent instead of the token.
     authorization: Option<HeaderValue>,
 }
 
@@ -206,12 +205,12 @@ impl Client {
             .filter(named)
             .map(|(_, text)| NodeUrl::parse(text))
             .collect::<Result<Vec<_>, _>>()?;
-        let mut headers = HeaderMap::new();
+        let (mut headers, mut authorization) = (HeaderMap::new(), None);
         if let Some(token) = token {
             let bearer = Zeroizing::new(format!("Bearer {}", token.trim()));
             let mut value = HeaderValue::from_str(&bearer).map_err(|_| ClientError::Token)?;
             value.set_sensitive(true);
-            headers.insert(header::AUTHORIZATION, value);
+            authorization = Some(value);
         }
         // A traced pipeline passes its trace to commands in this variable, and a traced cluster continues it.
         let trace = env::var("TRACEPARENT").ok();
@@ -245,7 +244,7 @@ impl Client {
             confirmations: 1,
             space: None,
             stale: false,
-            authorization: None,
+            authorization,
         })
     }
 
@@ -287,7 +286,7 @@ impl Client {
 
     pub(crate) fn authorized_by(&self, authorization: Option<HeaderValue>) -> Self {
         Self {
-            authorization,
+            authorization: authorization.or_else(|| self.authorization.clone()),
             ..self.copy()
         }
     }
@@ -338,6 +337,23 @@ impl Client {
         let served = self.endpoints.get(self.served.load(Ordering::Relaxed));
         let scheme = served.map_or("http", |endpoint| endpoint.url.scheme());
         format!("{scheme}://{api_address}")
+    }
+
+    /// Returns true if the user has named this endpoint, in any spelling.
+    pub fn has_endpoint(&self, endpoint: &str) -> bool {
+        NodeUrl::parse(endpoint)
+            .is_ok_and(|asked| self.endpoints.iter().any(|it| it.url == asked.url))
+    }
+
+    /// Like [`Self::only`], for an endpoint that a node has reported. It gets the token only if the user has named it too.
+    pub fn reported(&self, endpoint: &str, timeout: Duration) -> Result<Self, ClientError> {
+        Ok(Self {
+            authorization: self
+                .authorization
+                .clone()
+                .filter(|_| self.has_endpoint(endpoint)),
+            ..self.only(endpoint, timeout)?
+        })
     }
 
     /// Returns a copy of this client that asks one node only, with another timeout.

@@ -42,7 +42,7 @@ pub async fn first_status(client: &Client) -> Result<(Client, Answer<ClusterStat
     Ok((client.preferring(&answer.raw.endpoint), answer))
 }
 
-/// Asks all members of a cluster at the same time. Returns an outcome for each of them.
+/// Asks all members of a cluster at the same time. Returns an outcome for each of them. Only endpoints get the token.
 pub async fn read_nodes(
     client: &Client,
     members: &[Member],
@@ -51,7 +51,7 @@ pub async fn read_nodes(
 }
 
 async fn read_node(client: &Client, member: &Member) -> Result<NodeReport, ClientError> {
-    let node = client.only(&client.endpoint_of(&member.api_address), PATIENCE)?;
+    let node = client.reported(&client.endpoint_of(&member.api_address), PATIENCE)?;
     let status = node.status().await?;
     let metrics = node.metrics().await?;
     Ok(NodeReport {

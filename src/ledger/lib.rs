@@ -94,6 +94,7 @@ pub use entry::apply::{AppliedEntry, CLOSINGS_PER_ENTRY_MAX};
 pub use entry::command::{BATCH_MAX, Command, Entry, OPERATIONS};
 pub use entry::events::EVENTS_KEPT;
 pub use entry::founding::{Founding, FoundingFile};
+pub use entry::members::{LearnerRecord, MemberChange};
 pub use entry::orders::{Authority, CheckedOrder, OrderAuthor, Ordered};
 pub use entry::post_quantum::{KeyAnnouncement, KeyListRecord, PostQuantumKeys, PostQuantumStep};
 pub use entry::prepared::ReceivedBallot;

@@ -4,8 +4,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
 
+use aegis_api::{CallerCheck, ClusterOperator};
 use aegis_committee::{DistrustedNodes, LeaderFault};
-use aegis_ledger::{Command, Entry, EntryProof, Level, query};
+use aegis_ledger::{Command, Entry, EntryProof, Level, PostQuantumStep, Principal, query};
 use aegis_peers::{ErrorChain, NodeId};
 use aegis_raft::{Admission, Decline};
 use aegis_storage::Store;
@@ -14,9 +15,10 @@ use crate::observe::targets;
 
 /// Refuses writes if the disk is nearly full, if a node could not read them, or if their sender may not give them. Also
 /// refuses leaders about which validators have complained.
-pub struct AdmissionControl {
+pub(crate) struct AdmissionControl {
     store: Store,
     free_floor_bytes: u64,
+    callers: CallerCheck,
     pub(crate) distrust: Option<Arc<DistrustedNodes>>,
     timestamps_refused: AtomicU64,
 }
@@ -27,11 +29,13 @@ impl AdmissionControl {
     pub(super) const fn new(
         store: Store,
         free_floor_bytes: u64,
+        callers: CallerCheck,
         distrust: Option<Arc<DistrustedNodes>>,
     ) -> Self {
         Self {
             store,
             free_floor_bytes,
+            callers,
             distrust,
             timestamps_refused: AtomicU64::new(0),
         }
@@ -42,15 +46,17 @@ impl AdmissionControl {
         self.distrust.is_some()
     }
 
-    /// Accepts a node as leader again. Returns false if it was accepted already.
-    pub(crate) async fn trust(&self, node: NodeId) -> Result<bool, String> {
+    /// Accepts a node as leader again.
+    pub(crate) async fn trust(&self, node: NodeId) -> Result<(), String> {
         let Some(distrust) = self.distrust.clone() else {
-            return Ok(false);
+            return Ok(());
         };
         let cleared = tokio::task::spawn_blocking(move || distrust.clear(node)).await;
-        cleared
-            .map_err(|error| error.to_string())?
-            .map_err(|error| ErrorChain(&error).to_string())
+        let cleared = cleared.map_err(|error| error.to_string())?;
+        if cleared.map_err(|error| ErrorChain(&error).to_string())? {
+            tracing::info!(target: targets::BACKEND, node = node.get(), "the node was cleared and may lead again");
+        }
+        Ok(())
     }
 
     /// Returns the nodes that this one does not accept as leaders, with the validators' complaint.
@@ -66,14 +72,32 @@ impl AdmissionControl {
         self.timestamps_refused.load(Ordering::Relaxed)
     }
 
-    fn may_forward(&self, from: NodeId, command: &Command) -> bool {
-        match command {
-            // A leader submits these itself. A level that it does not know would stop it.
-            Command::Restored { .. } | Command::RaiseLevel { .. } => false,
-            Command::ReportCleaning { node, .. } if *node != from.get() => false,
-            _ if command.level() == Level::One => true,
-            // Nodes with an older version would stop at a command above the cluster's level.
-            _ => query::core(&self.store.view()).is_ok_and(|core| command.level() <= core.level),
+    pub(crate) fn level(&self) -> Level {
+        level_of(&self.store)
+    }
+
+    /// Returns `None` unless the token may manage the cluster.
+    pub(crate) fn operator(&self, token: &str) -> Option<ClusterOperator> {
+        self.callers.operator(&self.store.view(), token)
+    }
+
+    fn check_sender(&self, from: NodeId, entry: &Entry, credential: &[u8]) -> Result<(), Decline> {
+        let needed = entry.command.level();
+        // Nodes with an older version would stop at a command above the cluster's level.
+        if needed > Level::One && needed > self.level() {
+            return Err(Decline::Unreadable);
+        }
+        let proves = |credential| self.callers.proves(&self.store.view(), entry, credential);
+        match EntrySource::of(from, entry) {
+            EntrySource::Sender => Ok(()),
+            EntrySource::OtherNode => Err(Decline::Unreadable),
+            EntrySource::Client
+                if !self.level().doubts_members()
+                    || str::from_utf8(credential).is_ok_and(proves) =>
+            {
+                Ok(())
+            }
+            EntrySource::Client => Err(Decline::Unauthorized),
         }
     }
 
@@ -92,8 +116,64 @@ impl AdmissionControl {
     }
 }
 
+pub(crate) fn level_of(store: &Store) -> Level {
+    // A node stops if its store cannot be read. Until then, the strictest rules apply.
+    query::core(&store.view()).map_or(Level::LATEST, |core| core.level)
+}
+
+/// The only one who may ask for a forwarded entry.
+enum EntrySource {
+    Sender,
+    /// The leader, or the node that the entry is about.
+    OtherNode,
+    Client,
+}
+
+impl EntrySource {
+    fn of(from: NodeId, entry: &Entry) -> Self {
+        // This match has no wildcard, so that a new command does not compile until it is listed.
+        let is_own = match &entry.command {
+            Command::Restored { .. }
+            | Command::RaiseLevel { .. }
+            | Command::ChangeMember { .. } => return Self::OtherNode,
+            Command::ReportCleaning { node, .. } if *node != from.get() => return Self::OtherNode,
+            Command::Cast(_) => entry.principal == Principal::Voters,
+            Command::Tick
+            | Command::CompareTables
+            | Command::ReportCleaning { .. }
+            | Command::RecordCertificate { .. }
+            | Command::JointKey(_)
+            | Command::Decrypt { .. }
+            | Command::Sign(_)
+            | Command::PostQuantum(
+                PostQuantumStep::Announce(_)
+                | PostQuantumStep::SignList(_)
+                | PostQuantumStep::Prove(..),
+            ) => entry.principal == Principal::System,
+            // Validators submit these again, and the ledger verifies them.
+            Command::Signed { .. } => {
+                entry.request.is_none() && query::MeetingStatement::of(&entry.command).is_some()
+            }
+            Command::RegisterAgents(_)
+            | Command::RemoveAgent { .. }
+            | Command::ReplaceKey { .. }
+            | Command::Report { .. }
+            | Command::IssueToken { .. }
+            | Command::GrantToken { .. }
+            | Command::RevokeToken { .. }
+            | Command::Propose { .. }
+            | Command::RefuseProposal { .. }
+            | Command::Step { .. }
+            | Command::Act(_)
+            | Command::FoundCommittee { .. }
+            | Command::PostQuantum(PostQuantumStep::Start) => false,
+        };
+        if is_own { Self::Sender } else { Self::Client }
+    }
+}
+
 impl Admission for AdmissionControl {
-    fn admit(&self, from: NodeId, payload: &[u8]) -> Result<(), Decline> {
+    fn admit(&self, from: NodeId, payload: &[u8], credential: &[u8]) -> Result<(), Decline> {
         // The sender tries again, and by then another node may lead.
         if self.has_lost_files() {
             return Err(Decline::Busy);
@@ -106,14 +186,21 @@ impl Admission for AdmissionControl {
             );
             Decline::Unreadable
         })?;
-        if self.may_forward(from, &entry.command) {
-            return Ok(());
-        }
-        tracing::warn!(
-            target: targets::ADMISSION, node = from.get(), kind = entry.command.kind(),
-            "refused a command that this node may not forward"
-        );
-        Err(Decline::Unreadable)
+        self.check_sender(from, &entry, credential)
+            .inspect_err(|_| {
+                tracing::warn!(
+                    target: targets::ADMISSION, node = from.get(), kind = entry.command.kind(),
+                    "refused a command that this node may not forward"
+                );
+            })
+    }
+
+    fn forwards_credentials(&self) -> bool {
+        self.level().doubts_members()
+    }
+
+    fn doubts_learners(&self) -> bool {
+        self.may_have_committee() && self.level().doubts_members()
     }
 
     fn is_false(&self, payload: &[u8]) -> bool {

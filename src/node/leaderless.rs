@@ -12,12 +12,21 @@ const MEANWHILE: &str = "Meanwhile this node accepts no writes, and answers only
 
 /// Returns the leader, or a message for operators if there is none.
 pub(super) fn leader(status: &RaftStatus) -> Result<NodeId, String> {
+    if let Some(index) = status.unreadable {
+        return Err(left_raft(index));
+    }
     match &status.leaderless {
         Some(leaderless) => Err(describe(leaderless, Timestamp::now())),
         None => status
             .leader
             .ok_or_else(|| "No leader is known yet: the voters are electing one.".to_owned()),
     }
+}
+
+pub(crate) fn left_raft(unreadable: u64) -> String {
+    format!(
+        "this node cannot read entry {unreadable} of the log, so it has left Raft, and answers only stale reads"
+    )
 }
 
 /// Returns a text like "No leader since 13:27 UTC. Of 3 voters only node 1 answers: bring back node 2 or 3." It also says

@@ -153,6 +153,13 @@ struct UnknownLevel {
 struct NewerEntry(#[source] CodecError);
 
 impl LedgerMachine {
+    fn unreadable(&self, error: CodecError) -> MachineError {
+        match &self.ledger {
+            Some(ledger) if ledger.core().level.doubts_members() => MachineError::Unreadable,
+            _ => MachineError::new(NewerEntry(error)),
+        }
+    }
+
     fn check_level(&self, found: Level) -> Result<(), MachineError> {
         let known = self.known;
         if found <= known {
@@ -242,7 +249,7 @@ impl Machine for LedgerMachine {
         let PreparedEntry {
             entry: command,
             ballots,
-        } = prepared.map_err(|error| MachineError::new(NewerEntry(error)))?;
+        } = prepared.map_err(|error| self.unreadable(error))?;
         if let Command::RaiseLevel { to } = command.command {
             self.check_level(to)?;
         }

@@ -17,6 +17,7 @@ use super::start::start;
 use super::stop_deadline;
 use crate::alarms::ConfigChanges;
 use crate::changed_files::WatchedFiles;
+use crate::conduct::Honest;
 use crate::file_budget::FileBudget;
 use crate::observe::logs::{self, LineFormat, Logs};
 use crate::observe::targets;
@@ -133,7 +134,7 @@ async fn run(
     let metrics = aegis_api::metrics::install()?;
     let peers = &config.peers;
     let mut certificates = WatchedFiles::new(&[&peers.authority, &peers.certificate, &peers.key]);
-    let starting = start(config.clone(), fronts, metrics, traces, edge, |it| it);
+    let starting = start(config.clone(), fronts, metrics, traces, edge, &Honest);
     let mut node = starting
         .await
         .map_err(|error| ownership::explain(&config, error))?;

@@ -3,18 +3,20 @@
 use std::sync::Arc;
 use std::time::Duration;
 
+use aegis_api::CallerCheck;
 use aegis_committee::{DistrustedNodes, Fetcher};
 use aegis_config::RaftConfig;
 use aegis_drafting::Drafting;
 use aegis_files::secret;
 use aegis_ledger::query;
 use aegis_peers::Peers;
-use aegis_raft::{Admission, Clock, RaftNode, RaftParts, RaftSettings, SystemClock};
+use aegis_raft::{Clock, RaftNode, RaftParts, RaftSettings, SystemClock};
 use aegis_storage::Store;
 use anyhow::{Context, Result};
 
 use super::admission::AdmissionControl;
 use super::comparison::{Comparisons, SeatRetention, SnapshotCheck};
+use super::conduct::NodeConduct;
 use super::connections::Connections;
 use super::drafts;
 use super::machine::{LedgerMachine, LedgerProgress};
@@ -39,20 +41,20 @@ pub(crate) struct LedgerReplica {
 }
 
 impl LedgerReplica {
-    /// Starts Raft, which loads the ledger. `admitting` can wrap the admission control that Raft asks.
+    /// Starts Raft, which loads the ledger.
     pub(super) async fn start(
         setup: &NodeSetup,
         store: Store,
         connections: &Connections,
-        admitting: impl FnOnce(Arc<AdmissionControl>) -> Arc<dyn Admission>,
+        conduct: &dyn NodeConduct,
     ) -> Result<Self> {
         let config = &setup.config;
-        let peers = connections.peers.clone();
+        let peers = conduct.peers(connections.peers.clone());
         let validators = ValidatorLinks::new(config.committee.keys().len());
         let received = Arc::new(ReceivedEntries::default());
         let preparer = Preparer::new(Arc::clone(&received));
         let clock: Arc<dyn Clock> = Arc::new(SystemClock);
-        let admission = Arc::new(admission_control(setup, &store)?);
+        let admission = Arc::new(admission_control(setup, &store, validators.as_ref())?);
         let seat_key = config.committee.key.as_deref().map(secret::read_key);
         let comparisons = Comparisons::open(
             store.clone(),
@@ -77,7 +79,7 @@ impl LedgerReplica {
             peers: peers.clone(),
             roster: Arc::clone(&connections.roster),
             machine: Box::new(machine),
-            admission: admitting(Arc::clone(&admission)),
+            admission: conduct.admission(admission.clone()),
             guard: Arc::new(SnapshotCheck(Arc::clone(&comparisons))),
             retention: Arc::new(SeatRetention(Arc::clone(&comparisons))),
             clock: Arc::clone(&clock),
@@ -106,7 +108,11 @@ impl LedgerReplica {
     }
 }
 
-fn admission_control(setup: &NodeSetup, store: &Store) -> Result<AdmissionControl> {
+fn admission_control(
+    setup: &NodeSetup,
+    store: &Store,
+    validators: Option<&ValidatorLinks>,
+) -> Result<AdmissionControl> {
     let config = &setup.config;
     let floor_bytes = u64::from(config.storage.free_floor_mib) << 20;
     // Administrators may form the committee later. Its nodes have the keys of their seats before that.
@@ -121,7 +127,20 @@ fn admission_control(setup: &NodeSetup, store: &Store) -> Result<AdmissionContro
     } else {
         None
     };
-    Ok(AdmissionControl::new(store.clone(), floor_bytes, distrust))
+    let signatures = validators
+        .map(|it| it.signatures.clone())
+        .unwrap_or_default();
+    let callers = CallerCheck::new(
+        Arc::clone(&setup.genesis),
+        config.cluster.admin_token_sha256,
+        signatures,
+    );
+    Ok(AdmissionControl::new(
+        store.clone(),
+        floor_bytes,
+        callers,
+        distrust,
+    ))
 }
 
 fn raft_settings(config: &RaftConfig) -> RaftSettings {

@@ -9,13 +9,12 @@ use aegis_answers::node::{Alarm, NodeReading};
 use aegis_api::front::Fronts;
 use aegis_api::metrics::Exporter;
 use aegis_config::Config;
-use aegis_raft::Admission;
 use anyhow::Result;
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 
-use super::admission::AdmissionControl;
 use super::backend::{BackendParts, NodeBackend, Writes};
+use super::conduct::NodeConduct;
 use super::connections::Connections;
 use super::data_folder::{check_store, disk_encryption, open_store};
 use super::founders::{FoundingRole, found_cluster, founders};
@@ -33,16 +32,13 @@ use crate::observe::targets;
 use crate::observe::traces::Traces;
 
 /// Starts a node. It serves clients on the runtime `edge`, and does everything else on the current one.
-///
-/// `admitting` can wrap the node's admission control, which decides which writes the node accepts as leader, and which
-/// leaders it accepts.
 pub async fn start(
     config: Config,
     fronts: Fronts,
     metrics: Exporter,
     traces: Option<Arc<Traces>>,
     edge: &Handle,
-    admitting: impl FnOnce(Arc<AdmissionControl>) -> Arc<dyn Admission>,
+    conduct: &dyn NodeConduct,
 ) -> Result<Node> {
     let (setup, credentials) = NodeSetup::read(config, metrics, traces)?;
     let config = &setup.config;
@@ -51,20 +47,18 @@ pub async fn start(
     let store = open_store(config, &setup.genesis, &setup.observers)?;
     let connections = Connections::new(&setup, &store, credentials)?;
 
-    let replica = LedgerReplica::start(&setup, store, &connections, admitting).await?;
-    let LedgerReplica {
-        raft, store, peers, ..
-    } = &replica;
+    let replica = LedgerReplica::start(&setup, store, &connections, conduct).await?;
     let writes = Writes::start(&setup, &replica);
     let seats = NodeSeats::start(&setup, &replica)?;
-    let cluster = ClusterControl::new(config, raft, store, peers, seats.handle_for_nodes());
+    let cluster = ClusterControl::new(config, &replica, seats.handle_for_nodes());
 
     let (alarms, sampled_alarms) = watch::channel(Vec::new());
     let reading = own_reading(&setup, &replica, &cluster, disk_encryption, sampled_alarms);
     let service = NodeService::new(&replica, &seats, &cluster, reading.clone());
     let endpoint = Arc::clone(&connections.endpoint);
-    let peer_listener = PeerListener::start(config, endpoint, service).await?;
-    found_cluster(config, raft).await?;
+    let peer_listener =
+        PeerListener::start(config, endpoint, conduct.service(Arc::new(service))).await?;
+    found_cluster(config, &replica.raft).await?;
 
     let witnesses = founders(config, FoundingRole::Witness)?;
     let backend = Arc::new(NodeBackend::new(BackendParts {
@@ -76,7 +70,6 @@ pub async fn start(
         writes,
         reading,
         disk_encryption,
-        authority: config.peers.authority.clone(),
     }));
     let client_servers = ClientServers::start(&setup, backend.clone(), fronts, edge).await?;
 
@@ -114,7 +107,8 @@ fn own_reading(
             ..NodeReading::default()
         },
         alarms,
-        admin_token_sha256: config.cluster.admin_token_sha256,
+        config: Arc::clone(config),
+        store: replica.store.clone(),
         raft: Arc::clone(&replica.raft),
         contacts: Arc::clone(&cluster.reports.contacts),
         metrics: setup.metrics.clone(),

@@ -69,6 +69,7 @@ impl BackgroundTasks {
         witnesses: BTreeMap<NodeId, MemberAddresses>,
     ) {
         let leader = LeaderTasks {
+            levels: Arc::clone(&cluster.levels),
             raft: Arc::clone(&replica.raft),
             store: replica.store.clone(),
             clock: Arc::clone(&replica.clock),

@@ -96,7 +96,9 @@ pub use message::{Frame, MESSAGE_BYTES_MAX, Message, MessageDecodeError, NewView
 pub use normal_case::{Checkpoint, Commit, Head, PrePrepare, Prepare};
 pub use proof::{PreparedProof, QuorumProofError, StableCheckpoint};
 pub use replica::{EpochStart, Input, Output, Replica, ReplicaStatus, Request};
-pub use safety::{Phase, PhaseVote, Safety, SafetyRestoreError, SafetyWrite, UnsafeDraft};
+pub use safety::{
+    Phase, PhaseVote, QuorumRecord, Safety, SafetyRestoreError, SafetyWrite, UnsafeDraft,
+};
 pub use settings::{
     CHECKPOINT_INTERVAL, EARLY_PER_SEAT_MAX, PbftSettings, RESENT_MAX, SLOW_PROPOSALS_MAX, WINDOW,
 };

@@ -164,7 +164,7 @@ impl Scope {
         dsse::pae(payload_type, digest.as_bytes())
     }
 
-    pub(crate) fn pre_prepare(&self, view: View, sequence: Sequence, value: &Digest) -> Vec<u8> {
+    pub fn pre_prepare(&self, view: View, sequence: Sequence, value: &Digest) -> Vec<u8> {
         let digest = self
             .hasher("aegis/pbft/pre-prepare/1")
             .u64(view.0)
@@ -174,7 +174,7 @@ impl Scope {
         Self::sealed("application/vnd.aegis.pre-prepare.v1", &digest)
     }
 
-    pub(crate) fn prepare(&self, view: View, sequence: Sequence, value: &Digest) -> Vec<u8> {
+    pub fn prepare(&self, view: View, sequence: Sequence, value: &Digest) -> Vec<u8> {
         let digest = self
             .hasher("aegis/pbft/prepare/1")
             .u64(view.0)
@@ -186,7 +186,7 @@ impl Scope {
 
     /// The signed bytes of a Commit: the payload of the certificate. This payload names the cluster and the incarnation
     /// only in the statement, where the verifier checks them.
-    pub(crate) fn commit(&self, view: View, sequence: Sequence, statement: &str) -> Vec<u8> {
+    pub fn commit(&self, view: View, sequence: Sequence, statement: &str) -> Vec<u8> {
         certificate::signed_bytes(self.epoch, view.0, sequence.0, statement)
     }
 
@@ -209,7 +209,7 @@ impl Scope {
 
     /// The digest of a view change: its view, checkpoint and prepared values. The signatures in its
     /// proofs are not included, because they are verified separately.
-    pub(crate) fn view_change_digest(
+    pub fn view_change_digest(
         &self,
         view: View,
         stable: Option<&StableCheckpoint>,
@@ -232,12 +232,12 @@ impl Scope {
             .finish()
     }
 
-    pub(crate) fn view_change(digest: &Digest) -> Vec<u8> {
+    pub fn view_change(digest: &Digest) -> Vec<u8> {
         Self::sealed("application/vnd.aegis.view-change.v1", digest)
     }
 
     /// The digest of a new view: its view changes and its proposals.
-    pub(crate) fn new_view_digest(
+    pub fn new_view_digest(
         &self,
         view: View,
         view_changes: &[Arc<ViewChange>],
@@ -259,7 +259,7 @@ impl Scope {
             .finish()
     }
 
-    pub(crate) fn new_view(digest: &Digest) -> Vec<u8> {
+    pub fn new_view(digest: &Digest) -> Vec<u8> {
         Self::sealed("application/vnd.aegis.new-view.v1", digest)
     }
 

@@ -191,6 +191,24 @@ enum SafetyRecord {
     },
 }
 
+/// A record of the safety module about something that a quorum has signed.
+pub enum QuorumRecord {
+    Stable(Head),
+    /// The seat has committed to this value.
+    Prepared(Value),
+}
+
+impl QuorumRecord {
+    /// Returns `None` for the other kinds of records.
+    pub fn decode(record: &[u8]) -> Result<Option<Self>, MessageDecodeError> {
+        Ok(match decode(record, "safety record")? {
+            SafetyRecord::Stable(stable) => Some(Self::Stable(*stable.head())),
+            SafetyRecord::Prepared(proof) => Some(Self::Prepared(proof.value().clone())),
+            _ => None,
+        })
+    }
+}
+
 impl SafetyRecord {
     fn key(&self) -> Vec<u8> {
         let numbered = |kind: u8, numbers: &[u64]| {

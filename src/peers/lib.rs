@@ -55,7 +55,8 @@ mod trust;
 mod wire;
 
 pub use client::{
-    CallMessage, LinkError, LinkStatus, PeerAddress, PeerAddressError, PeerError, PeerStatus, Peers,
+    CallMessage, LinkError, LinkStatus, PeerAddress, PeerAddressError, PeerError, PeerStatus,
+    Peers, RequestFilter,
 };
 pub use endpoint::{Endpoint, EndpointError};
 pub use frames::{FrameStream, StreamError};

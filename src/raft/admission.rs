@@ -7,7 +7,13 @@ use aegis_peers::NodeId;
 pub trait Admission: Send + Sync + 'static {
     /// Returns an error if the command that `from` has forwarded must not be proposed. Every node must be able to read it,
     /// because a committed command that a node cannot read stops that node.
-    fn admit(&self, from: NodeId, payload: &[u8]) -> Result<(), Decline>;
+    fn admit(&self, from: NodeId, payload: &[u8], credential: &[u8]) -> Result<(), Decline>;
+
+    /// Returns true if leaders expect credentials with forwarded commands.
+    fn forwards_credentials(&self) -> bool;
+
+    /// Returns true if this node follows a learner only after a voter has confirmed its promotion.
+    fn doubts_learners(&self) -> bool;
 
     /// Returns true if this node knows that a command of its leader is false. It is called for every new entry.
     fn is_false(&self, payload: &[u8]) -> bool;
@@ -29,4 +35,6 @@ pub enum Decline {
     LowSpace { free_bytes: u64, floor_bytes: u64 },
     #[error("the leader cannot read the command: it runs an older version")]
     Unreadable,
+    #[error("the leader does not accept the caller's token or signature")]
+    Unauthorized,
 }

@@ -1,8 +1,11 @@
 //! Access to the leader from any node.
 
+use std::sync::Arc;
+
 use aegis_peers::Peers;
 use tokio::sync::watch;
 
+use crate::admission::Admission;
 use crate::apply::state::Core;
 use crate::types::RawId;
 
@@ -20,5 +23,6 @@ pub(crate) struct LeaderAccess {
     pub(crate) id: RawId,
     pub(crate) core: Core,
     pub(crate) peers: Peers,
+    pub(crate) admission: Arc<dyn Admission>,
     pub(crate) leadership: watch::Receiver<RaftLeadership>,
 }

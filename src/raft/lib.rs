@@ -92,4 +92,4 @@ pub use snapshot::guard::{Installation, NoGuard, ReceivedSnapshot, SnapshotGuard
 pub use snapshot::progress::{SnapshotStalled, while_snapshot_grows};
 pub use status::{Leaderless, RaftRole, RaftStatus, StatusWatch};
 pub use submit::RaftSubmitError;
-pub use wire::{COMMAND_BYTES_MAX, methods};
+pub use wire::{COMMAND_BYTES_MAX, METHODS, methods};

@@ -53,16 +53,20 @@ pub struct AppliedCommand {
     pub compares: bool,
 }
 
-/// A local failure of the machine: the data on disk cannot be read, or are invalid. A command never causes this error,
-/// so the node must stop.
 #[derive(Debug, thiserror::Error)]
-#[error("the state machine failed")]
-pub struct MachineError(#[source] pub Box<dyn Error + Send + Sync>);
+pub enum MachineError {
+    /// The data on disk cannot be read, or are invalid. The node must stop.
+    #[error("the state machine failed")]
+    Failed(#[source] Box<dyn Error + Send + Sync>),
+    /// The machine is unchanged. The node leaves Raft, and keeps its tables.
+    #[error("the state machine cannot read the command")]
+    Unreadable,
+}
 
 impl MachineError {
     /// Wraps the cause.
     pub fn new(cause: impl Into<Box<dyn Error + Send + Sync>>) -> Self {
-        Self(cause.into())
+        Self::Failed(cause.into())
     }
 }
 

@@ -42,6 +42,7 @@ use crate::log::stall::UnfinishedWrites;
 use crate::machine::{Committed, Machine};
 use crate::members::{RaftMember, members, nodes};
 use crate::observer::Observer;
+use crate::protocol::answers::LaterTerms;
 use crate::protocol::contact::LeaderContacts;
 use crate::protocol::fork::{ForkWatch, HistoryHashes};
 use crate::protocol::network::NodeClients;
@@ -111,6 +112,7 @@ pub struct RaftNode {
     leaderless: watch::Receiver<Option<Leaderless>>,
     handlers: Handlers,
     applied: watch::Receiver<Option<u64>>,
+    unreadable: watch::Receiver<Option<u64>>,
     stop: CancellationToken,
     tasks: tokio::sync::Mutex<JoinSet<()>>,
 }
@@ -179,7 +181,7 @@ impl RaftNode {
         )
         .await
         .map_err(StartError::Machine)?;
-        let machine_reader = machine.reader();
+        let (machine_reader, unreadable) = (machine.reader(), machine.unreadable.clone());
         let deadline = settings.submit_deadline;
         let (submitter, queue) =
             Submitter::new(settings.proposals_max, deadline, Arc::clone(&observer));
@@ -187,6 +189,7 @@ impl RaftNode {
         let stop = CancellationToken::new();
         let network = NodeClients {
             stop: stop.clone(),
+            later_terms: Arc::new(LaterTerms::new(Arc::clone(&roster), Arc::clone(&admission))),
             peers: peers.clone(),
             snapshots: snapshots.clone(),
             acknowledgements: Arc::clone(&acknowledgements),
@@ -213,6 +216,7 @@ impl RaftNode {
 
         let (leadership_sender, leadership) = watch::channel(RaftLeadership::default());
         let leader_access = LeaderAccess {
+            admission: Arc::clone(&admission),
             id: id.get(),
             core: core.clone(),
             peers: peers.clone(),
@@ -239,7 +243,7 @@ impl RaftNode {
             applied: applied.clone(),
             backlog: publish_backlog,
         };
-        let failover = Failover::new(leader_access.clone(), Arc::clone(&admission), &settings);
+        let failover = Failover::new(leader_access.clone(), &settings);
         let reach = LeaderReach::new(peers.clone(), leaderless.clone());
         let succession = Succession::new(
             core.clone(),
@@ -259,6 +263,7 @@ impl RaftNode {
             observer: Arc::clone(&observer),
             contacts: LeaderContacts::default(),
             forks: ForkWatch::default(),
+            claims: Arc::default(),
             hashes: HistoryHashes {
                 core: core.clone(),
                 store: store.clone(),
@@ -274,6 +279,7 @@ impl RaftNode {
             applied: applied.clone(),
             submitter: submitter.clone(),
             admission,
+            barriers: barriers.clone(),
             failover: failover.clone(),
             reach: reach.clone(),
             roster: Arc::clone(&roster),
@@ -331,6 +337,7 @@ impl RaftNode {
             log_kept: settings.log_kept,
         };
         tasks.spawn(purger.run(stop.clone()));
+        tasks.spawn(leave_at(unreadable.clone(), core.clone(), stop.clone()));
         let tasks = tokio::sync::Mutex::new(tasks);
 
         Ok(Self {
@@ -353,6 +360,7 @@ impl RaftNode {
             leaderless,
             handlers,
             applied,
+            unreadable,
             stop,
             tasks,
         })
@@ -456,7 +464,16 @@ impl RaftNode {
 
     /// Submits a command and waits until it is committed and applied.
     pub async fn submit(&self, payload: Bytes) -> Result<Committed, RaftSubmitError> {
-        let mut results = self.submitter.submit(vec![payload]).await?;
+        self.submit_for(payload, Bytes::new()).await
+    }
+
+    /// Like [`Self::submit`], for a caller whose credential the leader [checks](Admission::admit).
+    pub async fn submit_for(
+        &self,
+        payload: Bytes,
+        credential: Bytes,
+    ) -> Result<Committed, RaftSubmitError> {
+        let mut results = self.submitter.submit(vec![payload], credential).await?;
         let result = results.pop().expect("one command has one result");
         if let Err(RaftSubmitError::Unknown { after }) = result {
             self.congested.record(after, &self.handlers.screening.peers);
@@ -478,7 +495,7 @@ impl RaftNode {
         &self,
         payloads: Vec<Bytes>,
     ) -> Result<Vec<Result<Committed, RaftSubmitError>>, RaftSubmitError> {
-        self.submitter.submit(payloads).await
+        self.submitter.submit(payloads, Bytes::new()).await
     }
 
     /// Returns the machine's refusal of a command, without writing to the log. `None` means that the command must be
@@ -535,6 +552,12 @@ impl RaftNode {
             .filter(|_| !self.is_leader())
     }
 
+    /// Returns the index of the entry because of which this node has left Raft.
+    #[must_use]
+    pub fn unreadable(&self) -> Option<u64> {
+        *self.unreadable.borrow()
+    }
+
     /// Returns a channel with the last index that this node has applied.
     #[must_use]
     pub fn applied(&self) -> watch::Receiver<Option<u64>> {
@@ -574,6 +597,7 @@ impl RaftNode {
         StatusWatch {
             metrics: self.core.metrics(),
             applied: self.applied.clone(),
+            unreadable: self.unreadable.clone(),
             lease,
             submitter: self.submitter.clone(),
             leaderless: self.leaderless.clone(),
@@ -634,9 +658,7 @@ impl RaftNode {
     pub async fn shutdown(&self) {
         self.submitter.refuse();
         self.stop.cancel();
-        if let Err(error) = self.core.shutdown().await {
-            tracing::warn!(%error, "the Raft core stopped with an error");
-        }
+        stop_core(&self.core).await;
         // The machine's thread drops the sender of `applied` when it ends, after the core has stopped.
         let mut applied = self.applied.clone();
         while applied.changed().await.is_ok() {}
@@ -646,6 +668,24 @@ impl RaftNode {
                 tracing::error!(%error, "a task of the Raft node panicked");
             }
         }
+    }
+}
+
+/// Stops the core and all tasks when the machine meets an entry that it cannot read.
+async fn leave_at(
+    mut unreadable: watch::Receiver<Option<u64>>,
+    core: Core,
+    stop: CancellationToken,
+) {
+    if unreadable.wait_for(Option::is_some).await.is_ok() {
+        stop.cancel();
+        stop_core(&core).await;
+    }
+}
+
+async fn stop_core(core: &Core) {
+    if let Err(error) = core.shutdown().await {
+        tracing::warn!(%error, "the Raft core stopped with an error");
     }
 }
 
@@ -678,10 +718,11 @@ impl LeadershipWatcher {
             }
             self.connect(&mut connected, nodes(&now.membership_config));
             tokio::select! {
-                changed = server.changed() => if changed.is_err() { return },
-                () = stop.cancelled() => return,
+                changed = server.changed() => if changed.is_err() { break },
+                () = stop.cancelled() => break,
             }
         }
+        leadership.send_modify(|last| last.leader = None);
     }
 
     /// Updates the addresses in the transport to the addresses of the members.

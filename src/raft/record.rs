@@ -125,6 +125,9 @@ pub(crate) fn decode_membership(bytes: &[u8]) -> Result<RaftMembership, EntryRec
             count: rest.len(),
         });
     }
+    if wire.nodes.contains_key(&0) {
+        return Err(EntryRecordError::Invalid("node ids start at 1".to_owned()));
+    }
     RaftMembership::new(wire.configs, wire.nodes)
         .map_err(|error| EntryRecordError::Invalid(error.to_string()))
 }

@@ -11,6 +11,7 @@ use crate::addresses::MemberAddresses;
 use crate::log::disk::{AppliedState, encode_log_id};
 use crate::members::RaftMemberRole;
 use crate::types::{RaftMembership, RawId, StoredMembership, log_id, node_id};
+use crate::wire::SPARE_TERMS;
 
 /// The log of a new incarnation begins at the next multiple of this index, which the old log cannot have reached. So
 /// the same index never belongs to two different entries. A client that had read events after the snapshot continues
@@ -81,7 +82,8 @@ pub fn incarnation_start(
     let before = state.last.ok_or(IncarnationStartError::Empty)?;
     let restores = restores.max(restores_before(before.index)) + 1;
     let last = log_id(
-        before.leader_id.term,
+        // A liar may have used up the terms.
+        before.leader_id.term.min(SPARE_TERMS / 2),
         restores.saturating_mul(INCARNATION_ENTRIES),
     );
     state.last = Some(last);

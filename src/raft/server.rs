@@ -22,8 +22,9 @@ use crate::leadership::failover::Failover;
 use crate::leadership::reach::LeaderReach;
 use crate::log::commits::UrgentCommits;
 use crate::protocol::screening::{Rejection, Screening};
+use crate::protocol::shape;
 use crate::protocol::snapshot_transfer::TransferReceiver;
-use crate::reads::read_index;
+use crate::reads::{ReadBarriers, read_index};
 use crate::submit::{MAJORITY_TIMEOUT, RaftSubmitError, SubmitOutcome, Submitter};
 use crate::types::{AppendOutcome, RaftVote, RawId, Types};
 use crate::wire::{self, AppendAnswer, AppendResult, Blob, Forward, ForwardAnswer};
@@ -39,6 +40,7 @@ pub(crate) struct Handlers {
     pub(crate) applied: watch::Receiver<Option<u64>>,
     pub(crate) submitter: Submitter,
     pub(crate) admission: Arc<dyn Admission>,
+    pub(crate) barriers: ReadBarriers,
     pub(crate) failover: Failover,
     pub(crate) reach: LeaderReach,
     pub(crate) roster: Arc<Roster>,
@@ -169,6 +171,7 @@ impl Handlers {
             transfer,
         } = wire::decode(&body).map_err(|error| error.to_refusal())?;
         let mut request = VoteRequest::new(RaftVote::from(vote), last.map(Into::into));
+        shape::check_candidacy(&request)?;
         if transfer {
             // The message does not name the leader that has handed over.
             let leader = self.core.with_raft_state(|state| *state.vote_ref()).await;
@@ -196,6 +199,7 @@ impl Handlers {
         let wire::Transfer::V1 { leader, to, last } =
             wire::decode(&body).map_err(|error| error.to_refusal())?;
         let leader = RaftVote::from(leader);
+        shape::check_leader(&leader, last.map(Into::into))?;
         self.screening.check_leader(from.node_id, &leader).await?;
         let request = TransferLeaderRequest::new(leader, to, last.map(Into::into));
         let result = match self
@@ -221,19 +225,30 @@ impl Handlers {
 
     /// If this node leads, proposes the commands that another node forwards.
     async fn forward(&self, from: Peer, body: Bytes) -> Result<Bytes, PeerRefusal> {
-        let Forward::V1 { payloads } = wire::decode(&body).map_err(|error| error.to_refusal())?;
+        let commands = match wire::decode(&body).map_err(|error| error.to_refusal())? {
+            Forward::V1 { payloads } => payloads.into_iter().map(|it| (it, Blob(&[]))).collect(),
+            Forward::V2 { commands } => commands,
+        };
         if self.leadership.borrow().leader != Some(self.id) {
             return Err(PeerRefusal::unavailable("this node is not the leader"));
         }
-        let verdicts: Vec<_> = payloads
-            .iter()
-            .map(|payload| self.admission.admit(from.node_id, payload.0))
-            .collect();
-        let admitted = payloads
+        let admit = |(payload, credential): &(Blob<'_>, Blob<'_>)| {
+            self.admission.admit(from.node_id, payload.0, credential.0)
+        };
+        let mut verdicts = Vec::from_iter(commands.iter().map(admit));
+        if verdicts.contains(&Err(Decline::Unauthorized)) {
+            // The sender may have applied the caller's token or key before this node has.
+            self.barriers
+                .wait()
+                .await
+                .map_err(PeerRefusal::unavailable)?;
+            verdicts = commands.iter().map(admit).collect();
+        }
+        let admitted = commands
             .iter()
             .zip(&verdicts)
             .filter(|(_, verdict)| verdict.is_ok())
-            .map(|(payload, _)| body.slice_ref(payload.0))
+            .map(|((payload, _), _)| body.slice_ref(payload.0))
             .collect();
         let mut attempted = self.attempt(admitted).await?.into_iter();
         let outcomes: Vec<_> = verdicts

@@ -79,11 +79,14 @@ pub struct RaftStatus {
     pub proposals_pending: usize,
     /// The failure that stopped the node, if there was one.
     pub fatal: Option<String>,
+    /// The index of the entry because of which this node has left Raft.
+    pub unreadable: Option<u64>,
 }
 
 impl RaftStatus {
     fn new(metrics: &Metrics, watch: &StatusWatch) -> Self {
         let index = |id: &Option<crate::types::LogId>| id.map(|id| id.index);
+        let unreadable = *watch.unreadable.borrow();
         let leaderless = watch.leaderless.borrow().clone();
         let mut members = members(metrics, watch.lease);
         if let Some(leaderless) = &leaderless {
@@ -95,7 +98,10 @@ impl RaftStatus {
         Self {
             id: node_id(metrics.id),
             role: metrics.state.into(),
-            leader: metrics.current_leader.map(node_id),
+            leader: metrics
+                .current_leader
+                .filter(|_| unreadable.is_none())
+                .map(node_id),
             leaderless,
             term: metrics.current_term,
             last_index: metrics.last_log_index,
@@ -111,6 +117,7 @@ impl RaftStatus {
             unwritten_snapshot,
             proposals_pending: watch.submitter.pending(),
             fatal: fatal(metrics),
+            unreadable,
         }
     }
 }
@@ -128,6 +135,7 @@ pub(crate) fn fatal(metrics: &Metrics) -> Option<String> {
 pub struct StatusWatch {
     pub(crate) metrics: WatchReceiverOf<Types, Metrics>,
     pub(crate) applied: watch::Receiver<Option<u64>>,
+    pub(crate) unreadable: watch::Receiver<Option<u64>>,
     pub(crate) lease: Duration,
     pub(crate) submitter: crate::submit::Submitter,
     pub(crate) leaderless: watch::Receiver<Option<Leaderless>>,

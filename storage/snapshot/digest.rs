@@ -14,15 +14,20 @@ use crate::view::StoreView;
 
 /// Hashes records in the order of a snapshot.
 #[derive(Default)]
-pub(super) struct TablesHasher(Sha256);
+pub struct TablesHasher(Sha256);
 
 impl TablesHasher {
-    pub(super) fn record(&mut self, table: Table, key: &[u8], value: &[u8]) {
+    pub fn record(&mut self, table: Table, key: &[u8], value: &[u8]) {
         self.0.update([table.id()]);
         for field in [key, value] {
             self.0.update((field.len() as u64).to_be_bytes());
             self.0.update(field);
         }
+    }
+
+    #[must_use]
+    pub fn of_rows(self) -> Digest {
+        Digest::from_bytes(self.0.finalize().into())
     }
 
     pub(super) fn finish(self, header: &SnapshotHeader) -> Digest {
@@ -31,7 +36,7 @@ impl TablesHasher {
             .u64(header.incarnation)
             .u64(header.applied.index)
             .bytes(&header.applied.bytes)
-            .digest(&Digest::from_bytes(self.0.finalize().into()))
+            .digest(&self.of_rows())
             .finish()
     }
 }

@@ -51,7 +51,7 @@ use aegis_crypto::Digest;
 use aegis_ledger::{ArchiveError, Table};
 
 pub use decode::{Chunk, SnapshotReader, SnapshotRecord};
-pub use digest::tables_digest;
+pub use digest::{TablesHasher, tables_digest};
 pub use encode::{SaveError, write_snapshot};
 pub use files::{SnapshotDir, SnapshotFile, save_atomic, verify};
 pub use install::InstallError;

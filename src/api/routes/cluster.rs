@@ -42,7 +42,9 @@ pub(crate) async fn transfer_leader(call: &Call) -> HandlerResult {
         return Err(Problem::invalid_field("timeout_ms", reason));
     }
     let backend = call.backend();
-    let leadership = backend.transfer_leader(request.to, deadline).await?;
+    let leadership = backend
+        .transfer_leader(call.caller().credential(), request.to, deadline)
+        .await?;
     Ok(Reply::json(&leadership))
 }
 
@@ -55,17 +57,23 @@ pub(crate) async fn transfer_leader(call: &Call) -> HandlerResult {
     path = aegis_answers::cluster::ADD_LEARNER.template(),
     operation_id = "add_learner",
     tag = "cluster",
+    params(("standby" = Option<bool>, Query, description = "Whether the autopilot may give the node a vote. By default, the node's first report decides.")),
     request_body = NewLearner,
     responses((status = 201, description = "Added", body = MembershipChanged)),
     security(("token" = [])),
 )]
 pub(crate) async fn add_learner(call: &Call) -> HandlerResult {
     let learner: NewLearner = call.json()?;
+    let standby = call
+        .query()?
+        .take_parsed("standby", "true or false", |it| it.parse().ok())?;
     let body = MembershipChanged {
         id: learner.id,
         role: MemberRole::Learner,
     };
-    call.service().add_learner(learner).await?;
+    call.service()
+        .add_learner(call.caller().credential(), learner, standby)
+        .await?;
     Ok(Reply::json(&body).status(StatusCode::CREATED))
 }
 
@@ -84,7 +92,9 @@ pub(crate) async fn add_learner(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn promote(call: &Call) -> HandlerResult {
     let PromoteRequest { id } = call.json()?;
-    call.service().promote(id, is_forced(call)?).await?;
+    call.service()
+        .promote(call.caller().credential(), id, is_forced(call)?)
+        .await?;
     Ok(Reply::json(&MembershipChanged {
         id,
         role: MemberRole::Voter,
@@ -107,7 +117,9 @@ pub(crate) async fn promote(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn relocate(call: &Call) -> HandlerResult {
     let addresses: NodeAddresses = call.json()?;
-    call.service().relocate(call.node()?, addresses).await?;
+    call.service()
+        .relocate(call.caller().credential(), call.node()?, addresses)
+        .await?;
     Ok(Reply::no_content())
 }
 
@@ -126,7 +138,9 @@ pub(crate) async fn relocate(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn remove(call: &Call) -> HandlerResult {
     let is_forced = is_forced(call)?;
-    call.service().remove(call.node()?, is_forced).await?;
+    call.service()
+        .remove(call.caller().credential(), call.node()?, is_forced)
+        .await?;
     Ok(Reply::no_content())
 }
 
@@ -139,12 +153,15 @@ pub(crate) async fn remove(call: &Call) -> HandlerResult {
     path = aegis_answers::cluster::TRUST.template(),
     operation_id = "trust_node",
     tag = "cluster",
-    params(("id" = u64, Path, description = "The node's number")),
+    params(("id" = u64, Path, description = "The node's number"), super::parameters::MemberParameter),
     responses((status = 204, description = "This node accepts the other one as leader again")),
     security(("token" = [])),
 )]
 pub(crate) async fn trust(call: &Call) -> HandlerResult {
-    call.backend().trust(call.node()?).await?;
+    let member = call.query()?.member()?;
+    call.backend()
+        .trust(call.caller().credential(), call.node()?, member)
+        .await?;
     Ok(Reply::no_content())
 }
 
@@ -163,7 +180,9 @@ pub(crate) async fn trust(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn raise_level(call: &Call) -> HandlerResult {
     let RaiseLevelRequest { without } = call.json()?;
-    call.backend().raise_level(without).await?;
+    call.backend()
+        .raise_level(call.caller().credential(), without)
+        .await?;
     Ok(Reply::no_content())
 }
 
@@ -182,7 +201,9 @@ pub(crate) async fn raise_level(call: &Call) -> HandlerResult {
 )]
 pub(crate) async fn hold_level(call: &Call) -> HandlerResult {
     let HoldLevelRequest { hold } = call.json()?;
-    call.backend().hold_level(hold).await?;
+    call.backend()
+        .hold_level(call.caller().credential(), hold)
+        .await?;
     Ok(Reply::no_content())
 }
 

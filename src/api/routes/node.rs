@@ -148,24 +148,15 @@ pub(crate) async fn readings(call: &Call) -> HandlerResult {
     path = aegis_answers::cluster::SETTINGS.template(),
     operation_id = "read_node_settings",
     tag = "cluster",
+    params(super::parameters::MemberParameter),
     responses((status = 200, description = "The settings", body = NodeSettings)),
     security(("token" = [])),
 )]
 pub(crate) async fn settings(call: &Call) -> HandlerResult {
-    call.query()?.finish()?;
-    let (backend, settings) = (call.backend(), &call.edge.settings);
-    let authorities = backend.authorities().await;
-    let view = backend.view(Consistency::Stale).await?;
-    let status = backend.status();
-    Ok(Reply::json(&NodeSettings {
-        cluster_id: backend.genesis().cluster_id(),
-        incarnation: status.incarnation,
-        restores: query::core(&*view.archive)?.restores.into(),
-        node_id: status.id,
-        settings: settings.reported.clone(),
-        admin_token_check: settings.admin_token_check,
-        authorities,
-    }))
+    let mut parameters = call.query()?;
+    let member = parameters.member()?;
+    parameters.finish()?;
+    Ok(Reply::json(&call.backend().settings(member).await?))
 }
 
 /// Read the genesis document

@@ -47,6 +47,17 @@ pub(crate) struct ForceParameter {
     force: Option<bool>,
 }
 
+#[derive(IntoParams)]
+#[into_params(parameter_in = Query)]
+#[expect(
+    dead_code,
+    reason = "its fields describe parameters that `Query` reads"
+)]
+pub(crate) struct MemberParameter {
+    /// The number of another node, to which this one passes the request on without the token.
+    member: Option<u64>,
+}
+
 /// The idempotency key of a request.
 #[derive(IntoParams)]
 #[into_params(parameter_in = Header)]

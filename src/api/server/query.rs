@@ -8,7 +8,7 @@ use aegis_ledger::{AgentId, ErasureNo, Name, Ordinal, ProposalNo, SpaceId, Token
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 
-use crate::backend::Consistency;
+use crate::backend::{Consistency, NodeNumber};
 use crate::problem::Problem;
 use crate::search::SearchPosition;
 
@@ -71,6 +71,10 @@ impl<'a> Query<'a> {
                 })
             })
             .transpose()
+    }
+
+    pub(crate) fn member(&mut self) -> Result<Option<NodeNumber>, Problem> {
+        self.take_parsed("member", "the number of a node", |it| it.parse().ok())
     }
 
     pub(crate) fn flag(&mut self, name: &str) -> Result<bool, Problem> {

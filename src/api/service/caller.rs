@@ -7,6 +7,7 @@ use aegis_http::Holder;
 use aegis_ledger::{Principal, RequestKey};
 
 use super::Service;
+use crate::backend::Credential;
 use crate::problem::Problem;
 
 /// The maximum length of an idempotency key, in bytes.
@@ -105,6 +106,10 @@ impl CallerIdentity {
 }
 
 impl ApiCaller<'_> {
+    pub(crate) fn credential(&self) -> Credential {
+        self.token.unwrap_or_default().to_owned().into()
+    }
+
     /// The idempotency key, if the client sent a valid one.
     fn idempotency_key(&self) -> Result<Option<&str>, Problem> {
         let Some(key) = self.idempotency_key else {

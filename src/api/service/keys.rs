@@ -83,7 +83,10 @@ pub(super) enum SignerKey {
 }
 
 impl SignerKey {
-    fn read(archive: &dyn Archive, signer: &ClaimedSigner) -> Result<Self, ArchiveError> {
+    pub(super) fn read(
+        archive: &dyn Archive,
+        signer: &ClaimedSigner,
+    ) -> Result<Self, ArchiveError> {
         Ok(match query::agent(archive, &signer.agent)? {
             None => Self::UnknownAgent,
             Some(agent) => match agent.bound_key(&signer.kid) {

@@ -5,7 +5,9 @@ use aegis_ledger::query;
 use http::StatusCode;
 
 use super::Service;
-use crate::backend::{ChangeError, Consistency, Member, NewLearner, NodeAddresses, NodeNumber};
+use crate::backend::{
+    ChangeError, Consistency, Credential, Member, NewLearner, NodeAddresses, NodeNumber,
+};
 use crate::problem::Problem;
 use crate::quorum::{QuorumOutlook, VoterChange, outlook, seats_left_without};
 
@@ -37,7 +39,12 @@ fn check_addresses(others: &[Member], peer: &str, api: &str) -> Result<(), Chang
 }
 
 impl Service {
-    pub(crate) async fn add_learner(&self, learner: NewLearner) -> Result<(), ChangeError> {
+    pub(crate) async fn add_learner(
+        &self,
+        token: Credential,
+        learner: NewLearner,
+        standby: Option<bool>,
+    ) -> Result<(), ChangeError> {
         let members = self.backend.members().await?;
         // For an existing member, the backend says whether the request repeats an earlier one or contradicts it.
         if members.iter().all(|member| member.id != learner.id) {
@@ -50,21 +57,27 @@ impl Service {
             }
             check_addresses(&members, &learner.peer_address, &learner.api_address)?;
         }
-        self.backend.add_learner(learner).await
+        self.backend.add_learner(token, learner, standby).await
     }
 
     pub(crate) async fn relocate(
         &self,
+        token: Credential,
         id: NodeNumber,
         addresses: NodeAddresses,
     ) -> Result<(), ChangeError> {
         let mut others = self.backend.members().await?;
         others.retain(|member| member.id != id);
         check_addresses(&others, &addresses.peer_address, &addresses.api_address)?;
-        self.backend.relocate(id, addresses).await
+        self.backend.relocate(token, id, addresses).await
     }
 
-    pub(crate) async fn promote(&self, id: NodeNumber, is_forced: bool) -> Result<(), Problem> {
+    pub(crate) async fn promote(
+        &self,
+        token: Credential,
+        id: NodeNumber,
+        is_forced: bool,
+    ) -> Result<(), Problem> {
         self.check_quorum(VoterChange::Promote(id), is_forced)
             .await?;
         if self.backend.is_witness(id) && !is_forced {
@@ -73,13 +86,18 @@ impl Service {
                  removing it from the cluster. Add another node as a voter instead, or force the change"
             )));
         }
-        Ok(self.backend.promote(id).await?)
+        Ok(self.backend.promote(token, id).await?)
     }
 
-    pub(crate) async fn remove(&self, id: NodeNumber, is_forced: bool) -> Result<(), Problem> {
+    pub(crate) async fn remove(
+        &self,
+        token: Credential,
+        id: NodeNumber,
+        is_forced: bool,
+    ) -> Result<(), Problem> {
         self.check_quorum(VoterChange::Remove(id), is_forced)
             .await?;
-        Ok(self.backend.remove(id).await?)
+        Ok(self.backend.remove(token, id).await?)
     }
 
     /// Refuses a change after which the next failure would stop the cluster, unless it is forced. A change that could

@@ -1,12 +1,13 @@
 //! Orders: commands that need a signed statement in a cluster with a committee. In other clusters they need a token,
 //! but steps and acts can be signed instead.
 
+use aegis_crypto::Signatures;
 use aegis_ledger::{
-    CheckedOrder, Command, Entry, LogIndex, OrderAuthor, Ordered, Receipt, Refusal, Refused,
-    RequestKey, StatementClock, query, refusing_key,
+    Archive, CheckedOrder, Command, Entry, Genesis, LogIndex, OrderAuthor, Ordered, Receipt,
+    Refusal, Refused, RequestKey, query, refusing_key,
 };
 
-use super::keys::{self, bad_signature, check_jti};
+use super::keys::{ClaimedSigner, SignerKey, bad_signature, check_jti};
 use super::{ApiCaller, Service, to_result, wall_clock};
 use crate::backend::{Consistency, SubmitError};
 use crate::problem::Problem;
@@ -20,7 +21,7 @@ impl Service {
         statement: Option<&str>,
     ) -> Result<(LogIndex, Receipt), Problem> {
         let entry = self.checked_entry(caller, order, statement).await?;
-        self.submit(caller.identity, entry).await
+        self.submit(caller, entry, statement).await
     }
 
     /// Like `order`, for operations that must never succeed twice. A dishonest leader could confirm two commands and
@@ -32,7 +33,7 @@ impl Service {
         statement: Option<&str>,
     ) -> Result<(LogIndex, Receipt), Problem> {
         let entry = self.checked_entry(caller, order, statement).await?;
-        self.submit(caller.identity, entry.clone()).await?;
+        self.submit(caller, entry.clone(), statement).await?;
         let view = self.backend.view(Consistency::Linearizable).await?;
         let recorded = query::answer(&*view.archive, &entry)?;
         to_result(recorded.ok_or(SubmitError::Unknown)?)
@@ -100,40 +101,53 @@ impl Service {
         order: &Ordered,
     ) -> Result<CheckedOrder<'a>, Problem> {
         let checked = CheckedOrder::parse(statement)?;
-        let genesis = self.backend.genesis();
-        checked.check(genesis.cluster_id(), order, self.clock(order).await?)?;
-        let kid = *checked.statement.kid();
-        let key = match &checked.signer {
-            OrderAuthor::Authority(authority) => genesis.key_of(*authority, &kid)?,
-            OrderAuthor::Agent(agent) if order.is_refusal_by_decider() => {
-                let view = self.backend.view(Consistency::Linearizable).await?;
-                let now = query::core(&*view.archive)?.time;
-                refusing_key(&*view.archive, agent, &kid, now)??
-            }
-            OrderAuthor::Agent(agent) => {
-                let agent = agent.clone();
-                let signer = keys::ClaimedSigner { agent, kid };
-                let key = self.present_key(caller.identity, &signer).await?;
-                key.known(&signer, Refusal::unknown_agent)?
-            }
+        // An agent's key may just have been added or revoked on another node.
+        let consistency = match checked.signer {
+            OrderAuthor::Authority(_) => Consistency::Stale,
+            OrderAuthor::Agent(_) => Consistency::Linearizable,
         };
-        let signatures = self.backend.signatures();
-        let verified = checked.statement.verify_with(&key, signatures);
-        verified.map_err(bad_signature)?;
+        let (backend, view) = (&self.backend, self.backend.view(consistency).await?);
+        verify_order(
+            &*view.archive,
+            backend.genesis(),
+            backend.signatures(),
+            &checked,
+            order,
+        )?;
         self.check_level(checked.level).await?;
         self.check_bearer(caller, &checked.signer.principal())
             .await?;
         Ok(checked)
     }
+}
 
-    /// The time at which a command is checked. Ledger time only advances with writes, so this node's clock is used as
-    /// well.
-    async fn clock(&self, order: &Ordered) -> Result<StatementClock, Problem> {
-        let view = self.backend.view(Consistency::Stale).await?;
-        let core = query::core(&*view.archive)?;
-        let now = wall_clock();
-        Ok(core.clock_at(order.judged_at(core.time.max(now), now)))
-    }
+pub(super) fn verify_order(
+    archive: &dyn Archive,
+    genesis: &Genesis,
+    signatures: &Signatures,
+    checked: &CheckedOrder<'_>,
+    order: &Ordered,
+) -> Result<(), Problem> {
+    // Ledger time only advances with writes, so this node's clock is used as well.
+    let (core, now) = (query::core(archive)?, wall_clock());
+    let clock = core.clock_at(order.judged_at(core.time.max(now), now));
+    checked.check(genesis.cluster_id(), order, clock)?;
+    let kid = *checked.statement.kid();
+    let key = match &checked.signer {
+        OrderAuthor::Authority(authority) => genesis.key_of(*authority, &kid)?,
+        OrderAuthor::Agent(agent) if order.is_refusal_by_decider() => {
+            refusing_key(archive, agent, &kid, core.time)??
+        }
+        OrderAuthor::Agent(agent) => {
+            let signer = ClaimedSigner {
+                agent: agent.clone(),
+                kid,
+            };
+            SignerKey::read(archive, &signer)?.known(&signer, Refusal::unknown_agent)?
+        }
+    };
+    let verified = checked.statement.verify_with(&key, signatures);
+    Ok(verified.map_err(bad_signature)?)
 }
 
 /// The request is identified by the key that signed the statement and the statement's `seq`.

@@ -49,7 +49,7 @@ impl Service {
             request: Some(request),
             command: Command::Propose {
                 document,
-                signature,
+                signature: signature.clone(),
             },
         };
         let refused = match is_large {
@@ -63,9 +63,9 @@ impl Service {
             }
             Some(refused) => {
                 let entry = entry.shortened(&refused).unwrap_or(entry);
-                self.submit(caller.identity, entry).await
+                self.submit(caller, entry, signature.as_deref()).await
             }
-            None => self.submit(caller.identity, entry).await,
+            None => self.submit(caller, entry, signature.as_deref()).await,
         }
     }
 

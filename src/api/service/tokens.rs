@@ -82,32 +82,50 @@ fn is_equal(one: &Digest, other: &Digest) -> bool {
 
 /// The node's settings about tokens.
 pub(super) struct TokenSettings {
-    administrator_token: Digest,
+    administrator: AdministratorToken,
     reads_need_token: bool,
 }
 
 impl TokenSettings {
     pub(super) fn new(settings: &ApiSettings) -> Self {
         Self {
-            administrator_token: settings.admin_token_sha256,
+            administrator: AdministratorToken(settings.admin_token_sha256),
             reads_need_token: settings.reads_need_token,
+        }
+    }
+}
+
+/// The SHA-256 of the administrator's token.
+pub(super) struct AdministratorToken(pub(super) Digest);
+
+impl AdministratorToken {
+    /// Returns the holder of this token, or of an issued one.
+    pub(super) fn bearer(
+        &self,
+        archive: &dyn Archive,
+        token: &str,
+    ) -> Result<TokenBearer, Problem> {
+        check_form(token)?;
+        match self.matches(token) {
+            true => Ok(TokenBearer::ADMINISTRATOR),
+            false => bearer_of(archive, token),
         }
     }
 
     /// Also accepts the digest of a file with the token, to which an editor has added a line break.
-    fn is_administrator_token(&self, token: &str) -> bool {
+    fn matches(&self, token: &str) -> bool {
         let spellings = [
             token.to_owned(),
             format!("{token}\n"),
             format!("{token}\r\n"),
         ];
         let mut spellings = spellings.map(Zeroizing::new).into_iter();
-        spellings.any(|text| is_equal(&Digest::of(text.as_bytes()), &self.administrator_token))
+        spellings.any(|text| is_equal(&Digest::of(text.as_bytes()), &self.0))
     }
 }
 
 /// The holder of a token, and the holder's rights to manage the cluster.
-enum TokenBearer {
+pub(super) enum TokenBearer {
     /// An agent or the administrator.
     Principal(Principal, TokenRole),
     /// The holder of a token with a role, who cannot vote or propose.
@@ -117,7 +135,7 @@ enum TokenBearer {
 impl TokenBearer {
     const ADMINISTRATOR: Self = Self::Principal(Principal::Administrator, TokenRole::Operator);
 
-    const fn role(&self) -> TokenRole {
+    pub(super) const fn role(&self) -> TokenRole {
         match self {
             Self::Principal(_, role) | Self::Role(_, role) => *role,
         }
@@ -138,12 +156,12 @@ impl Service {
             return Ok(None);
         };
         check_form(token)?;
-        let bearer = if self.token_settings.is_administrator_token(token) {
+        let bearer = if self.token_settings.administrator.matches(token) {
             TokenBearer::ADMINISTRATOR
         } else {
             // The token may have just been issued or revoked on another node.
             let view = self.backend.view(Consistency::Linearizable).await?;
-            bearer_of(&view, token)?
+            bearer_of(&*view.archive, token)?
         };
         bearer.identify(caller.identity);
         Ok(Some(bearer))
@@ -157,12 +175,12 @@ impl Service {
         token: &str,
     ) -> Result<Option<Principal>, Problem> {
         check_form(token)?;
-        let bearer = if self.token_settings.is_administrator_token(token) {
+        let bearer = if self.token_settings.administrator.matches(token) {
             TokenBearer::ADMINISTRATOR
         } else {
             let (no, _) = TokenSecret::parse(token).ok_or_else(unknown_token)?;
             let is_known = |archive: &dyn Archive| Ok(query::token(archive, no)?.is_some());
-            bearer_of(&self.view_with(is_known).await?, token)?
+            bearer_of(&*self.view_with(is_known).await?.archive, token)?
         };
         bearer.identify(identity);
         Ok(match bearer {
@@ -307,12 +325,10 @@ impl Service {
                 false => Ok(ReadAccess::default()),
             };
         };
-        check_form(token)?;
-        let bearer = if self.token_settings.is_administrator_token(token) {
-            TokenBearer::ADMINISTRATOR
-        } else {
-            bearer_of(view, token)?
-        };
+        let bearer = self
+            .token_settings
+            .administrator
+            .bearer(&*view.archive, token)?;
         bearer.identify(identity);
         let voter = match &bearer {
             TokenBearer::Principal(Principal::Administrator, _) => {
@@ -394,7 +410,7 @@ impl Service {
                 },
             },
         };
-        let (index, receipt) = self.submit(caller.identity, entry).await?;
+        let (index, receipt) = self.submit(caller, entry, None).await?;
         let Receipt::Token(no) = receipt else {
             return Err(Problem::wrong_receipt());
         };
@@ -413,15 +429,15 @@ impl Service {
             request: Some(self.generated_key(caller)),
             command: Command::RevokeToken { token },
         };
-        Ok(self.submit(caller.identity, entry).await?.0)
+        Ok(self.submit(caller, entry, None).await?.0)
     }
 }
 
 /// The holder of a token. Fails if the token is invalid or its agent was removed.
-fn bearer_of(view: &LedgerView, token: &str) -> Result<TokenBearer, Problem> {
+fn bearer_of(archive: &dyn Archive, token: &str) -> Result<TokenBearer, Problem> {
     let (no, secret) = TokenSecret::parse(token).ok_or_else(unknown_token)?;
-    let now = clock(&*view.archive)?;
-    let record = query::token(&*view.archive, no)?
+    let now = clock(archive)?;
+    let record = query::token(archive, no)?
         .filter(|record| is_equal(&record.secret, &secret.digest()))
         .filter(|record| record.is_valid_at(now))
         .ok_or_else(unknown_token)?;
@@ -429,7 +445,7 @@ fn bearer_of(view: &LedgerView, token: &str) -> Result<TokenBearer, Problem> {
         TokenHolder::Agent(agent) => agent,
         TokenHolder::Role(role) => return Ok(TokenBearer::Role(no, role)),
     };
-    let agent = query::agent(&*view.archive, &agent)?
+    let agent = query::agent(archive, &agent)?
         .filter(|agent| !agent.standing.is_final())
         .ok_or_else(|| Problem::unauthenticated("the token's agent was removed"))?;
     let role = match agent.is_operator {

@@ -31,31 +31,37 @@ pub(crate) struct ClusterSettings {
 }
 
 impl ClusterSettings {
-    /// Asks each member itself. The endpoints are asked too, since the members may be behind a load balancer.
+    /// Asks each endpoint, and the other members through the first one that answers.
     pub(crate) async fn ask(client: &Client, status: &ClusterStatus) -> Self {
-        let mut asked: Vec<(String, Option<&Member>)> = Vec::new();
-        for member in &status.members {
-            asked.push((client.endpoint_of(&member.api_address), Some(member)));
-        }
-        for endpoint in client.endpoints() {
-            if asked.iter().all(|(known, _)| known != endpoint) {
-                asked.push((endpoint.to_owned(), None));
-            }
-        }
-        asked.retain(|(_, member)| !member.is_some_and(Member::is_silent));
-        let answers = asked.iter().map(|(endpoint, member)| async move {
-            let node = client.only(endpoint, PATIENCE).ok()?;
-            let answer = node.node_settings().await.ok()?.value;
-            let is_member = status.member(answer.node_id).is_some()
-                && member.is_none_or(|member| member.id == answer.node_id)
+        let is_member = |answer: &NodeSettings| {
+            status.member(answer.node_id).is_some()
                 && (answer.cluster_id, answer.incarnation)
-                    == (status.cluster_id, status.incarnation);
-            is_member.then_some(answer)
+                    == (status.cluster_id, status.incarnation)
+        };
+        let (silent, members): (Vec<_>, Vec<_>) =
+            status.members.iter().partition(|it| it.is_silent());
+        let endpoints = client.endpoints().filter(|endpoint| {
+            silent
+                .iter()
+                .all(|it| client.endpoint_of(&it.api_address) != *endpoint)
         });
-        let mut nodes = BTreeMap::new();
-        for answer in join_all(answers).await.into_iter().flatten() {
+        let answers = endpoints.map(|endpoint| async move {
+            let node = client.only(endpoint, PATIENCE).ok()?;
+            Some((node.node_settings().await.ok()?.value, node)).filter(|(it, _)| is_member(it))
+        });
+        let (mut nodes, mut relay) = (BTreeMap::new(), None);
+        for (answer, node) in join_all(answers).await.into_iter().flatten() {
             nodes.entry(answer.node_id).or_insert(answer);
+            relay.get_or_insert(node);
         }
+        let others = members
+            .iter()
+            .filter(|it| !nodes.contains_key(&it.id))
+            .map(|member| async {
+                let answer = relay.as_ref()?.member_settings(member.id).await.ok()?.value;
+                (answer.node_id == member.id && is_member(&answer)).then_some((member.id, answer))
+            });
+        nodes.extend(join_all(others).await.into_iter().flatten());
         Self {
             cluster_id: status.cluster_id,
             incarnation: status.incarnation,

@@ -45,6 +45,9 @@ pub(crate) enum ClusterCommand {
         /// The address of the node's API, host:port
         #[arg(long, value_name = "ADDRESS")]
         api_address: String,
+        /// Whether the autopilot may give the node a vote; by default, whether it was created as a standby
+        #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true")]
+        standby: Option<bool>,
     },
     /// Make a learner a voting node
     Promote {
@@ -113,14 +116,16 @@ pub(crate) async fn run(
             name,
             peer_address,
             api_address,
+            standby,
         } => {
+            let standby = standby.or(replace::recorded_standby(context, *id)?);
             let learner = NewLearner {
                 id: *id,
                 name: name.clone(),
                 peer_address: peer_address.clone(),
                 api_address: api_address.clone(),
             };
-            let answer = client.add_learner(&learner).await?.raw;
+            let answer = client.add_learner_as(&learner, standby).await?.raw;
             if context.wants_json() {
                 return context.console.json_answer(&answer);
             }

@@ -6,6 +6,7 @@ mod keys;
 use std::fmt::{Display, Write as _};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_answers::cluster::{Member, NodeNumber};
 use aegis_answers::committee::{CommitteeEvidence, CommitteeOverview, SeatStatus};
@@ -16,6 +17,7 @@ use aegis_client::committee_keys::committee_of;
 use aegis_crypto::{Committee as Keys, Jwk, SecretKey};
 use aegis_explain::lost_quorum_remedy;
 use aegis_files::secret;
+use aegis_ledger::Level;
 use aegis_ledger::{Principal, ProposalNo, ProposalType, SeatName, Status};
 use aegis_pbft::Evidence;
 use base64::Engine as _;
@@ -183,11 +185,24 @@ async fn trust(
     client: &Client,
     node: NodeNumber,
 ) -> Result<(), Failure> {
-    let status = client.status().await?.value;
+    let (status, timeout) = (
+        client.status().await?,
+        Duration::from_secs(context.global.timeout),
+    );
+    let relay = client.only(&status.raw.endpoint, timeout)?;
+    let can_relay = status
+        .level
+        .as_ref()
+        .is_some_and(|it| Level::from_number(it.known).is_none_or(Level::doubts_members));
     let mut silent = Vec::new();
     for member in status.members.iter().filter(|member| member.id != node) {
-        let one = context.client_of(&client.endpoint_of(&member.api_address))?;
-        if let Err(error) = one.trust_node(node).await {
+        let endpoint = client.endpoint_of(&member.api_address);
+        let told =
+            match !client.has_endpoint(&endpoint) && (can_relay || member.id == status.node_id) {
+                true => relay.trust_node_on(node, member.id).await,
+                false => client.reported(&endpoint, timeout)?.trust_node(node).await,
+            };
+        if let Err(error) = told {
             context
                 .console
                 .note(format_args!("node {}: {error}", member.id));
@@ -203,7 +218,7 @@ async fn trust(
     Err(Failure::say(
         Exit::Failed,
         format_args!(
-            "node {} did not answer; run this command again when all nodes answer",
+            "node {} did not answer; run this command again when all nodes answer, or name it in --endpoint",
             silent.join(", ")
         ),
     ))

@@ -271,7 +271,9 @@ pub(crate) fn show_start(
             starts.join("\n  ")
         )),
     }
-    let endpoints: Vec<String> = plan.iter().map(NodePlan::endpoint).collect();
+    // Endpoints see tokens, and a witness may belong to an outsider.
+    let voters = plan.iter().filter(|node| node.job == NodeJob::Voter);
+    let endpoints = Vec::from_iter(voters.map(NodePlan::endpoint));
     console.line(format_args!(
         "\nThen check their state:\n  export AEGIS_ENDPOINT={}\n  export AEGIS_TOKEN_FILE={}\n  aegis status",
         endpoints.join(","),

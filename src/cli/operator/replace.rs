@@ -8,13 +8,13 @@ mod stalled;
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use aegis_answers::cluster::{Member, NewLearner, NodeNumber};
+use aegis_answers::cluster::{Member, MemberState, NewLearner, NodeNumber};
 use aegis_answers::committee::SeatStatus;
 use aegis_answers::node::ClusterStatus;
 use aegis_client::{Client, ClientError};
 use aegis_crypto::Jwk;
 use aegis_ledger::SeatName;
-use aegis_node::folder::{NodePlan, RecordedNode, Register};
+use aegis_node::folder::{NodeJob, NodePlan, RecordedNode, Register};
 use clap::Args;
 use serde_json::json;
 use tokio::time::Instant;
@@ -228,7 +228,9 @@ pub(crate) async fn run(
                     peer_address: peer_address.clone(),
                     api_address: api_address.clone(),
                 };
-                client.add_learner(&learner).await?;
+                client
+                    .add_learner_as(&learner, recorded_standby(context, new)?)
+                    .await?;
                 context
                     .console
                     .note(format_args!("Added node {new} at {}.", plain(peer_address)));
@@ -359,6 +361,16 @@ fn new_node(known: Option<RecordedNode>, args: &ReplaceArgs) -> Option<RecordedN
         .map(|made| RecordedNode { seat_key, ..made })
 }
 
+/// Returns whether a node was created as a standby, if the operator's folder knows it.
+pub(crate) fn recorded_standby(
+    context: &Context<'_>,
+    node: NodeNumber,
+) -> Result<Option<bool>, Failure> {
+    Ok(recorded_nodes(context)?
+        .get(&node.0)
+        .map(|it| it.job_without_vote == Some(NodeJob::Standby)))
+}
+
 fn unknown_place(node: NodeNumber) -> Failure {
     Failure::say(
         Exit::Usage,
@@ -370,7 +382,7 @@ fn unknown_place(node: NodeNumber) -> Failure {
     )
 }
 
-/// Fetches the status of the leader. Only the leader knows which nodes answer, and how far behind they are.
+/// Fetches a status with the leader's view of the members. Only the leader knows which nodes answer, and how far behind they are.
 async fn status_of_leader(
     context: &Context<'_>,
     client: &Client,
@@ -379,18 +391,13 @@ async fn status_of_leader(
     let mut poll = StatusPoll::new(client);
     while Instant::now() < deadline {
         let status = poll.ask().await?;
-        let leader = status.leader.and_then(|leader| status.member(leader));
-        if status.leader == Some(status.node_id) {
+        // A follower shows the members as its leader sees them, if that answers.
+        let knows_members = status
+            .members
+            .iter()
+            .all(|it| it.state != MemberState::Unknown);
+        if status.leader.is_some() && knows_members {
             return Ok(status);
-        }
-        if let Some(leader) = leader {
-            let one = context.client_of(&client.endpoint_of(&leader.api_address))?;
-            // Followers name a failed leader until there is a new one.
-            if let Ok(answer) = one.status().await
-                && answer.leader == Some(answer.node_id)
-            {
-                return Ok(answer.value);
-            }
         }
         tokio::time::sleep(POLL).await;
     }

@@ -2,6 +2,8 @@
 
 mod backup;
 mod cluster;
+mod confirmed;
+mod from_nodes;
 pub(crate) mod in_place;
 mod named;
 mod planned;
@@ -31,11 +33,16 @@ use sources::{RestoreSources, SourceArgs};
 #[derive(Debug, Args)]
 pub(crate) struct RestoreArgs {
     /// The file from `aegis snapshot save`, or the folder of a stopped node
-    #[arg(required_unless_present = "survivor")]
+    #[arg(required_unless_present_any = ["survivor", "from_nodes"])]
     backup: Option<PathBuf>,
     /// Restore from the data of this stopped node: its number, or with --through its host
     #[arg(long, value_name = "NODE", conflicts_with_all = ["backup", "plan"])]
     survivor: Option<String>,
+    /// After a node has lied: restore from the data of the stopped nodes that the committee's seats confirm
+    ///
+    /// If they confirm none, the command lists the data, and you choose with --survivor.
+    #[arg(long, conflicts_with_all = ["backup", "plan"])]
+    from_nodes: bool,
     /// Check the backup and the keys, say what a restore would do, and change nothing
     #[arg(long, conflicts_with = "plan")]
     dry_run: bool,
@@ -52,6 +59,12 @@ pub(crate) struct RestoreArgs {
     kept: KeptNodes,
     #[command(flatten)]
     own: OwnKeysArgs,
+}
+
+impl RestoreArgs {
+    const fn believes_nodes(&self) -> bool {
+        !self.sources.only_backup && !self.from_nodes
+    }
 }
 
 /// The options for nodes whose files are created anew.
@@ -137,6 +150,11 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
             .as_deref()
             .map_or(folder.dir(), secret::parent),
     );
+    let old = || OldNodes::named(&args.new.settings_from, cluster);
+    if args.from_nodes {
+        let sources = from_nodes::sources(context, args, (&folder, &genesis), scratch, old()?)?;
+        return cluster::run(context, args, (&folder, &genesis), sources);
+    }
     let backup = match &args.backup {
         Some(path) => OpenedBackup::open(&mut context.console, &mut scratch, path)?,
         None => survivor::open(context, args, (&folder, cluster), &mut scratch)?,
@@ -149,7 +167,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: &RestoreArgs) -> Result<(), F
         );
         return Err(Failure::say(Exit::Negative, what));
     }
-    let old = OldNodes::named(&args.new.settings_from, cluster)?;
+    let old = old()?;
     let mut sources =
         RestoreSources::new(&mut context.console, scratch, backup, &args.sources, old)?;
     if !args.sources.only_backup {

@@ -46,13 +46,16 @@ pub(super) enum NotAsked {
     TokenRefused,
 }
 
-/// Asks the nodes at `--endpoint`, or else at the addresses in the register, which may be those of a copy.
+/// Asks the nodes at `--endpoint`, or else at the addresses of the voters in the register, which may be those of a copy.
 pub(super) async fn ask(
     context: &Context<'_>,
     folder: &ClusterFolder,
 ) -> Result<Result<RunningCluster, NotAsked>, Failure> {
     let (register, cluster) = (folder.register()?, folder.read_genesis()?.cluster_id());
-    let recorded = register.nodes.iter().filter(|(_, node)| !node.is_gone);
+    let recorded = register
+        .nodes
+        .iter()
+        .filter(|(_, node)| !node.is_gone && node.job_without_vote.is_none());
     let recorded = recorded.filter_map(|(id, node)| NodePlan::at(*id, &node.api_address, None));
     let named = context
         .global

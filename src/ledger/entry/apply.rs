@@ -142,6 +142,12 @@ impl Ledger {
             command,
         } = entry;
         let kind = command.kind();
+        let author = match &command {
+            Command::ChangeMember {
+                token: Some(token), ..
+            } => token.to_string(),
+            _ => principal.to_string(),
+        };
         let payload = match &command {
             Command::Cast(ballots) if self.core.level.combines_votes() => {
                 leaves_digest(ballots, prepared)
@@ -160,7 +166,7 @@ impl Ledger {
         };
         let code = audit_code(&outcome);
         let space = tx.concerned_space.take();
-        self.chain(tx, &principal.to_string(), kind, payload, code, space);
+        self.chain(tx, &author, kind, payload, code, space);
         let answer = self.answer(tx, outcome);
         if let Some(request) = request.filter(RequestKey::fits) {
             store_answer(tx, &principal, request, &answer)?;
@@ -253,6 +259,10 @@ impl Ledger {
                 }
                 let at = tx.time;
                 tx.put(key::number(node), &CleanedNodeRecord { index, at });
+                Ok(Receipt::Done)
+            }
+            Command::ChangeMember { node, change, .. } => {
+                change.record(tx, node)?;
                 Ok(Receipt::Done)
             }
             Command::PostQuantum(step) => self.take_post_quantum_step(tx, step),

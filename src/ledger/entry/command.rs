@@ -14,6 +14,7 @@ use crate::authority::requests::RequestKey;
 use crate::documents::ballot::Ballot;
 use crate::documents::signed_ballot::BallotHint;
 use crate::entry::acts::Act;
+use crate::entry::members::MemberChange;
 use crate::entry::orders::Ordered;
 use crate::entry::post_quantum::PostQuantumStep;
 use crate::people::agents::Registration;
@@ -220,6 +221,13 @@ pub enum Command {
     Sign(Box<SigningMessage>),
     /// Starts quantum-safe checkpoints, or adds a seat's key or signature. Known from level 6 on.
     PostQuantum(PostQuantumStep),
+    /// Records an order to change a node, before Raft carries it out. Known from level 8 on.
+    ChangeMember {
+        node: u64,
+        change: MemberChange,
+        /// The caller's token, if it has only a role. The audit log then names it instead of the principal.
+        token: Option<TokenNo>,
+    },
 }
 
 impl Command {
@@ -249,6 +257,7 @@ impl Command {
             Self::CompareTables => "compare_tables",
             Self::Sign(_) => "sign",
             Self::PostQuantum(_) => "post_quantum",
+            Self::ChangeMember { change, .. } => change.kind(),
         }
     }
 
@@ -257,6 +266,7 @@ impl Command {
     pub const fn level(&self) -> Level {
         match self {
             Self::FoundCommittee { .. } => founding::FOUND.level,
+            Self::ChangeMember { .. } => Level::Eight,
             Self::GrantToken { .. } => Level::Two,
             Self::RefuseProposal { .. } => Level::Three,
             Self::ReportCleaning { .. } => Level::Four,

@@ -6,6 +6,7 @@ pub(crate) mod closing;
 pub(crate) mod command;
 pub(crate) mod events;
 pub(crate) mod founding;
+pub(crate) mod members;
 pub(crate) mod order;
 pub(crate) mod orders;
 pub(crate) mod post_quantum;

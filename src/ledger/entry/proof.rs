@@ -78,6 +78,7 @@ impl Command {
             | Self::GrantToken { .. }
             | Self::RevokeToken { .. }
             | Self::ReportCleaning { .. }
+            | Self::ChangeMember { .. }
             | Self::RaiseLevel { .. } => EntryProof::NodesWord,
         }
     }

@@ -183,6 +183,7 @@ impl RowKey {
             | Table::MovedReasons
             | Table::IndexProgress
             | Table::CleanedNodes
+            | Table::Learners
             | Table::JointKeys
             | Table::KeyQueue
             | Table::SignersState

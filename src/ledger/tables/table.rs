@@ -298,6 +298,8 @@ tables! {
     /// Notes, reasons for cancellations and the salts of names, by member, meeting and subject.
     MinutesTexts = 94, "texts_of_minutes", Seven, texts: Erased, answers: None, person: Omitted("in the minutes of the meeting"),
         restore: Implied;
+    /// The roles of nodes without a vote, by their numbers.
+    Learners = 95, "roles_of_learners", Eight, texts: None, answers: None, person: None, restore: Implied;
 }
 
 impl Table {

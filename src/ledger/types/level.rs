@@ -148,6 +148,9 @@
 //! | --- | --- | --- |
 //! | a majority of those present, at a threshold of one half | is at least half | is more than half |
 //! | numbers in the labels of a narrowed election | are compared as inexact floats | are compared with all digits |
+//! | the caller of a forwarded request | is the word of the forwarding node | is checked by the leader |
+//! | changes of the members, and the role of a standby | are not in the ledger | are recorded |
+//! | a log entry that a node cannot read | ends its process | makes it leave Raft |
 
 use std::fmt;
 
@@ -757,6 +760,12 @@ impl Level {
     #[must_use]
     pub fn lists_deleted_passages(self) -> bool {
         self >= Self::Seven
+    }
+
+    /// Returns true if a leader checks the callers of forwarded requests, and records changes of the members.
+    #[must_use]
+    pub fn doubts_members(self) -> bool {
+        self >= Self::Eight
     }
 
     /// Returns true if all nodes can read files that are compressed with zstd.

@@ -27,7 +27,7 @@ use super::admission::AdmissionControl;
 use super::api_certificate::ApiCertificate;
 use super::comparison::{Comparisons, Fork};
 use super::drafts;
-use super::leaderless::leader;
+use super::leaderless::{leader, left_raft};
 use super::lost_files;
 use super::replica::LedgerReplica;
 use super::setup::NodeSetup;
@@ -78,12 +78,20 @@ impl NodeAlarms {
     /// Returns the alarms that are raised now.
     pub(super) fn current(&self) -> Vec<Alarm> {
         let mut alarms = Vec::from_iter(self.comparisons.fork(&self.raft).map(Fork::alarm));
-        if self.reports.is_removed() {
+        if let Some(index) = self.raft.unreadable() {
+            let remedy = "if other nodes run a newer version, install it; otherwise a leader has lied, so keep the data folders of all nodes";
+            alarms.push(Alarm::new("entry_unreadable", left_raft(index)).with_remedy(remedy));
+        } else if self.reports.is_removed() {
             let problem = "this node was removed from the cluster";
             let remedy = "stop it, and take it out of the endpoints of all clients";
             alarms.push(Alarm::new("node_removed", problem).with_remedy(remedy));
         } else if let Err(detail) = leader(&self.raft.status()) {
             alarms.push(Alarm::new("no_leader", detail));
+        }
+        if self.reports.has_lost_vote() {
+            let problem = "this node has lost its vote, and only one voting node is left";
+            let remedy = "if you have removed the others, promote this node or remove it too";
+            alarms.push(Alarm::new("vote_lost", problem).with_remedy(remedy));
         }
         alarms.extend(self.shared_seats());
         alarms.extend(self.set_back.alarms());

@@ -41,7 +41,7 @@ impl MemberDirectory {
             let report = self.reports.standby_report(member.id);
             let contact = self.reports.contacts.get(member.id);
             let learns = member.role == RaftMemberRole::Learner;
-            let standby = learns && report.is_standby;
+            let standby = learns && self.reports.is_standby(member.id);
             // A witness that replaced another is in no node's configuration, but holds a committee seat.
             let is_seated = seats_by_node.iter().any(|(node, _)| *node == id);
             Member {

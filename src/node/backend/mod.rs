@@ -9,17 +9,17 @@ mod retry;
 mod writes;
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::cluster::{
-    AutopilotStatus, Leadership, Member, NewLearner, NodeAddresses, NodeNumber, TablesComparison,
+    AutopilotStatus, Leadership, Member, NewLearner, NodeAddresses, NodeNumber, NodeSettings,
+    TablesComparison,
 };
 use aegis_answers::node::{Alarm, ClusterReadings, HealthPart, NodeRole};
 use aegis_api::{
-    AgentChanges, Backend, ChangeError, Consistency, Contradiction, LedgerView, LiveSnapshot,
-    NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
+    AgentChanges, Backend, ChangeError, Consistency, Contradiction, Credential, LedgerView,
+    LiveSnapshot, NodeStatus, ReadError, SeatStanding, SnapshotError, SnapshotStream, SubmitError,
 };
 use aegis_committee::SeatHandle;
 use aegis_crypto::{SeatNo, Signatures};
@@ -57,7 +57,6 @@ pub(super) struct NodeBackend {
     genesis: Arc<Genesis>,
     name: String,
     disk_encryption: &'static str,
-    authority: PathBuf,
     store: Store,
     admission: Arc<AdmissionControl>,
     raft: Arc<RaftNode>,
@@ -89,8 +88,6 @@ pub(super) struct BackendParts<'a> {
     pub(super) writes: Writes,
     pub(super) reading: OwnReading,
     pub(super) disk_encryption: &'static str,
-    /// The file `peers.authority`.
-    pub(super) authority: PathBuf,
 }
 
 impl NodeBackend {
@@ -102,7 +99,6 @@ impl NodeBackend {
             genesis: Arc::clone(&setup.genesis),
             name: setup.config.node.name.clone(),
             disk_encryption: parts.disk_encryption,
-            authority: parts.authority,
             store: replica.store.clone(),
             admission: Arc::clone(&replica.admission),
             raft: Arc::clone(&replica.raft),
@@ -127,8 +123,8 @@ impl NodeBackend {
         }
     }
 
-    async fn change(&self, command: AdminCommand) -> Result<(), ChangeError> {
-        self.admin.submit(command).await.map(|_| ())
+    async fn change(&self, token: Credential, command: AdminCommand) -> Result<(), ChangeError> {
+        self.admin.submit(token, command).await.map(|_| ())
     }
 }
 
@@ -148,8 +144,12 @@ impl Backend for NodeBackend {
         &self.genesis
     }
 
-    fn submit(&self, entry: Entry) -> BoxFuture<'_, Result<Answer, SubmitError>> {
-        self.writes.submit(entry).boxed()
+    fn submit(
+        &self,
+        entry: Entry,
+        credential: Credential,
+    ) -> BoxFuture<'_, Result<Answer, SubmitError>> {
+        self.writes.submit(entry, credential).boxed()
     }
 
     fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>> {
@@ -237,17 +237,18 @@ impl Backend for NodeBackend {
         }
     }
 
-    fn authorities(&self) -> BoxFuture<'_, Vec<aegis_crypto::Digest>> {
+    fn settings(
+        &self,
+        member: Option<NodeNumber>,
+    ) -> BoxFuture<'_, Result<NodeSettings, ChangeError>> {
         async move {
-match tokio::fs::read_to_string(&self.authority).await {
-                Ok(pem) => aegis_config::certificate_digests(&pem),
-                Err(error) => {
-                    tracing::warn!(target: targets::BACKEND, %error, "cannot read `peers.authority`");
-                    Vec::new()
-                }
-            }
-        }
-        .boxed()
+let node = member.unwrap_or(NodeNumber(self.raft.id().get()));
+let settings = self.readings.settings(node_id(node)?).await;
+settings.map_err(|error| {
+    tracing::debug!(target: targets::BACKEND, node = node.0, %error, "a node did not report its settings");
+    ChangeError::Unreachable { node }
+})
+}.boxed()
     }
 
     fn readings(&self) -> BoxFuture<'_, ClusterReadings> {
@@ -264,7 +265,11 @@ match tokio::fs::read_to_string(&self.authority).await {
 
     fn members(&self) -> BoxFuture<'_, Result<Vec<Member>, ChangeError>> {
         async move {
-            match self.admin.submit(AdminCommand::Members).await? {
+            match self
+                .admin
+                .submit(Credential::default(), AdminCommand::Members)
+                .await?
+            {
                 AdminOutcome::Members(members) => Ok(self.members.describe(&members)),
                 _ => Err(unexpected_answer()),
             }
@@ -274,6 +279,7 @@ match tokio::fs::read_to_string(&self.authority).await {
 
     fn transfer_leader(
         &self,
+        token: Credential,
         to: NodeNumber,
         deadline: Duration,
     ) -> BoxFuture<'_, Result<Leadership, ChangeError>> {
@@ -283,7 +289,7 @@ match tokio::fs::read_to_string(&self.authority).await {
                 to: to.0,
                 deadline_ms,
             };
-            match self.admin.submit(transfer).await? {
+            match self.admin.submit(token, transfer).await? {
                 AdminOutcome::Leads { leader, term } => Ok(Leadership {
                     leader: NodeNumber(leader),
                     term,
@@ -294,33 +300,52 @@ match tokio::fs::read_to_string(&self.authority).await {
         .boxed()
     }
 
-    fn add_learner(&self, learner: NewLearner) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn add_learner(
+        &self,
+        token: Credential,
+        learner: NewLearner,
+        standby: Option<bool>,
+    ) -> BoxFuture<'_, Result<(), ChangeError>> {
         let node = MemberAddresses {
             name: learner.name,
             peer_addr: learner.peer_address,
             api_addr: learner.api_address,
         };
-        self.change(AdminCommand::AddLearner {
-            id: learner.id.0,
-            node,
-        })
-        .boxed()
+        let id = learner.id.0;
+        let command = match standby.filter(|_| self.admission.level().doubts_members()) {
+            Some(is_standby) => AdminCommand::AddWithRole {
+                id,
+                node,
+                is_standby,
+            },
+            None => AdminCommand::AddLearner { id, node },
+        };
+        self.change(token, command).boxed()
     }
 
-    fn promote(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
-        self.change(AdminCommand::Promote { id: node.0 }).boxed()
+    fn promote(
+        &self,
+        token: Credential,
+        node: NodeNumber,
+    ) -> BoxFuture<'_, Result<(), ChangeError>> {
+        self.change(token, AdminCommand::Promote { id: node.0 })
+            .boxed()
     }
 
     fn relocate(
         &self,
+        token: Credential,
         node: NodeNumber,
         addresses: NodeAddresses,
     ) -> BoxFuture<'_, Result<(), ChangeError>> {
-        self.change(AdminCommand::Relocate {
-            id: node.0,
-            peer_addr: addresses.peer_address,
-            api_addr: addresses.api_address,
-        })
+        self.change(
+            token,
+            AdminCommand::Relocate {
+                id: node.0,
+                peer_addr: addresses.peer_address,
+                api_addr: addresses.api_address,
+            },
+        )
         .boxed()
     }
 
@@ -336,37 +361,60 @@ match tokio::fs::read_to_string(&self.authority).await {
         self.members.seats_by_node()
     }
 
-    fn remove(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
-        self.change(AdminCommand::Remove { id: node.0 }).boxed()
+    fn remove(
+        &self,
+        token: Credential,
+        node: NodeNumber,
+    ) -> BoxFuture<'_, Result<(), ChangeError>> {
+        self.change(token, AdminCommand::Remove { id: node.0 })
+            .boxed()
     }
 
-    fn trust(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn trust(
+        &self,
+        token: Credential,
+        node: NodeNumber,
+        member: Option<NodeNumber>,
+    ) -> BoxFuture<'_, Result<(), ChangeError>> {
         async move {
-            let unknown = ChangeError::UnknownMember { node };
-            let id = NodeId::new(node.0).ok_or(unknown)?;
-            let cleared = self.admission.trust(id).await;
-            if cleared.map_err(|reason| ChangeError::Failed { reason })? {
-                tracing::info!(
-                    target: targets::BACKEND, node = node.0,
-                    "the node was cleared and may lead again"
-                );
+            let (own, id) = (self.raft.id(), node_id(node)?);
+            let member = member.map_or(Ok(own), node_id)?;
+            match member == own || (id != own && self.reports.votes(own)) {
+                true => self.reports.trust(id, member).await,
+                false => {
+                    self.change(
+                        token,
+                        AdminCommand::Trust {
+                            id: node.0,
+                            member: member.get(),
+                        },
+                    )
+                    .await
+                }
             }
-            Ok(())
         }
         .boxed()
     }
 
-    fn hold_level(&self, holds: bool) -> BoxFuture<'_, Result<(), ChangeError>> {
-        self.reports.hold(holds).boxed()
+    fn hold_level(&self, token: Credential, holds: bool) -> BoxFuture<'_, Result<(), ChangeError>> {
+        match self.reports.may_give_orders(self.raft.id()) {
+            true => self.reports.hold(holds).boxed(),
+            false => self.change(token, AdminCommand::Hold { holds }).boxed(),
+        }
     }
 
-    fn raise_level(&self, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn raise_level(
+        &self,
+        token: Credential,
+        without: Vec<NodeNumber>,
+    ) -> BoxFuture<'_, Result<(), ChangeError>> {
         let without: Vec<_> = without.into_iter().map(|node| node.0).collect();
         async move {
             // Check this first: an older leader might not understand the command, and could not explain its refusal.
             let may_rise = self.levels.may_rise(&without).await;
             may_rise.map_err(|by| ChangeError::KeptBack { by })?;
-            self.change(AdminCommand::RaiseLevel { without }).await?;
+            self.change(token, AdminCommand::RaiseLevel { without })
+                .await?;
             // Wait until this node has applied the new level, so its next answers show it even if another node leads.
             match self.raft.read_barrier().await {
                 Ok(_) => Ok(()),
@@ -392,7 +440,11 @@ match tokio::fs::read_to_string(&self.authority).await {
 
     fn autopilot(&self) -> BoxFuture<'_, Result<AutopilotStatus, ChangeError>> {
         async move {
-            match self.admin.submit(AdminCommand::Autopilot).await? {
+            match self
+                .admin
+                .submit(Credential::default(), AdminCommand::Autopilot)
+                .await?
+            {
                 AdminOutcome::Autopilot(status) => {
                     serde_json::from_str(&status).map_err(|_| unexpected_answer())
                 }
@@ -417,6 +469,10 @@ match tokio::fs::read_to_string(&self.authority).await {
     fn readiness(&self) -> BoxFuture<'_, Vec<HealthPart>> {
         health::readiness(&self.raft, &self.store, &self.levels, &self.comparisons).boxed()
     }
+}
+
+fn node_id(node: NodeNumber) -> Result<NodeId, ChangeError> {
+    NodeId::new(node.0).ok_or(ChangeError::UnknownMember { node })
 }
 
 fn unexpected_answer() -> ChangeError {

@@ -1,5 +1,7 @@
 //! Gives a client's read its view of the ledger.
 
+use std::time::Duration;
+
 use aegis_api::{Consistency, LedgerView, ReadError};
 use aegis_ledger::LogIndex;
 use aegis_raft::{BarrierError, RaftNode};
@@ -20,6 +22,13 @@ pub(super) async fn view(
     if consistency == Consistency::Linearizable {
         if comparisons.fork(raft).is_some() {
             return Err(ReadError::Forked);
+        }
+        if let Some(index) = raft.unreadable() {
+            return Err(ReadError::Leaderless {
+                lasted: Duration::ZERO,
+                detail: leaderless::left_raft(index),
+                retry_after: LEADER_RETRY,
+            });
         }
         let barrier = raft.read_barrier().await;
         barrier.map_err(|error| failure(raft, error))?;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use aegis_api::SubmitError;
+use aegis_api::{Credential, SubmitError};
 use aegis_committee::{BallotForwarder, BallotForwarderConfig};
 use aegis_ledger::{Answer, Entry, ReceivedBallot};
 use aegis_raft::{Decline, RaftNode, RaftSubmitError};
@@ -54,12 +54,17 @@ impl Writes {
         }
     }
 
-    pub(super) async fn submit(&self, entry: Entry) -> Result<Answer, SubmitError> {
+    pub(super) async fn submit(
+        &self,
+        entry: Entry,
+        credential: Credential,
+    ) -> Result<Answer, SubmitError> {
         self.check_can_write()?;
         if let Some(forwarder) = &self.forwarder {
             forwarder.forward_statement(&entry.command);
         }
-        self.replicate(entry.encode().into()).await
+        self.replicate(entry.encode().into(), Bytes::from_owner(credential))
+            .await
     }
 
     pub(super) fn needs_hints(&self) -> bool {
@@ -79,7 +84,7 @@ impl Writes {
             forwarder.forward(encoded.clone(), leaves)
         });
         self.received.add(encoded.clone(), signed);
-        match (self.replicate(encoded).await, forwarded) {
+        match (self.replicate(encoded, Bytes::new()).await, forwarded) {
             // The validators have the ballots, and submit them to the next leader.
             (Err(error), Some(_)) => Err(SubmitError::Held(Box::new(error))),
             (Ok(answer), Some(Some(forwarded))) if self.needs_hints() => {
@@ -94,6 +99,12 @@ impl Writes {
         if self.comparisons.fork(&self.raft).is_some() {
             return Err(SubmitError::Forked);
         }
+        if let Some(index) = self.raft.unreadable() {
+            return Err(SubmitError::Leaderless {
+                detail: leaderless::left_raft(index),
+                retry_after: LEADER_RETRY,
+            });
+        }
         if self.admission.has_lost_files() {
             return Err(SubmitError::FilesLost);
         }
@@ -104,11 +115,11 @@ impl Writes {
         }
     }
 
-    async fn replicate(&self, encoded: Bytes) -> Result<Answer, SubmitError> {
+    async fn replicate(&self, encoded: Bytes, credential: Bytes) -> Result<Answer, SubmitError> {
         if let Some(traces) = &self.traces {
             traces.submitted(&encoded);
         }
-        let committed = self.raft.submit(encoded).await;
+        let committed = self.raft.submit_for(encoded, credential).await;
         let committed = committed.map_err(|error| self.failure(error))?;
         Answer::decode(&committed.answer).map_err(|error| {
             tracing::error!(
@@ -171,6 +182,7 @@ fn to_submit_error(decline: Decline) -> SubmitError {
             free_bytes,
             floor_bytes,
         },
+        Decline::Unauthorized => SubmitError::Unauthorized,
         // The leader is too old to read the command. A retry succeeds once it is upgraded, or another node leads.
         Decline::Unreadable => SubmitError::NoLeader {
             retry_after: LEADER_RETRY,

@@ -4,14 +4,12 @@ use std::sync::Arc;
 
 use aegis_committee::SeatHandle;
 use aegis_config::Config;
-use aegis_peers::Peers;
-use aegis_raft::RaftNode;
-use aegis_storage::Store;
 
 use super::admin::Admin;
 use super::autopilot::Autopilot;
 use super::level::Levels;
 use super::reports::PeerReports;
+use crate::replica::LedgerReplica;
 
 /// The parts of a node that manage the cluster. They start no task themselves.
 pub(crate) struct ClusterControl {
@@ -22,19 +20,21 @@ pub(crate) struct ClusterControl {
 }
 
 impl ClusterControl {
-    pub(crate) fn new(
-        config: &Config,
-        raft: &Arc<RaftNode>,
-        store: &Store,
-        peers: &Peers,
-        seat: Option<SeatHandle>,
-    ) -> Self {
+    pub(crate) fn new(config: &Config, replica: &LedgerReplica, seat: Option<SeatHandle>) -> Self {
+        let LedgerReplica {
+            raft,
+            store,
+            peers,
+            admission,
+            ..
+        } = replica;
         let reports = Arc::new(PeerReports::new(
             config,
             Arc::clone(raft),
             peers.clone(),
             store.clone(),
             seat,
+            Arc::clone(admission),
         ));
         let levels = Arc::new(Levels::new(
             config,
@@ -45,12 +45,12 @@ impl ClusterControl {
         let autopilot = Arc::new(Autopilot::new(
             Arc::clone(raft),
             Arc::clone(&reports),
-            config.autopilot.clone(),
-            config.raft.promote_lag_max,
+            config,
         ));
         let admin = Arc::new(Admin {
             raft: Arc::clone(raft),
             peers: peers.clone(),
+            admission: Arc::clone(admission),
             reports: Arc::clone(&reports),
             levels: Arc::clone(&levels),
             autopilot: Arc::clone(&autopilot),

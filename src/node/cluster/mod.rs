@@ -6,4 +6,5 @@ pub(crate) mod control;
 pub(crate) mod hand_over;
 pub(crate) mod leader_tasks;
 pub(crate) mod level;
+mod member_records;
 pub(crate) mod reports;

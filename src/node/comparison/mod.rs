@@ -43,6 +43,7 @@ use tokio::sync::{Notify, watch};
 use self::findings::Findings;
 use self::hashing::HashQueue;
 pub(crate) use self::history::Fork;
+pub(crate) use self::record::has_trusted_tables;
 use self::record::{TrustRecord, TrustedFacts};
 pub(crate) use self::retention::SeatRetention;
 pub(crate) use self::review::Reviewer;

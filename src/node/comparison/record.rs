@@ -6,8 +6,8 @@ use std::collections::VecDeque;
 use aegis_committee::KeyPrefix;
 use aegis_crypto::Digest;
 use aegis_ledger::query::{self, Anchor};
-use aegis_ledger::{Archive, ArchiveError, CommitteeRecord, Genesis};
-use aegis_storage::Store;
+use aegis_ledger::{Archive, ArchiveError, CommitteeRecord, Genesis, codec};
+use aegis_storage::{Store, StoreView};
 use anyhow::Result;
 use serde::{Deserialize, Serialize};
 
@@ -99,6 +99,18 @@ pub(super) struct TablesDigest {
     pub(super) digest: Digest,
     /// When it was computed, in Unix milliseconds.
     pub(super) at_ms: u64,
+}
+
+/// Returns false if a stopped node has tables that it has neither computed nor had confirmed.
+pub(crate) fn has_trusted_tables(view: &StoreView) -> Result<bool> {
+    let Some((_, bytes)) = view
+        .committee_records(&[KeyPrefix::TableTrust as u8])?
+        .pop()
+    else {
+        return Ok(true);
+    };
+    let VersionedRecord::V1(record) = codec::decode(&bytes, "record of the tables' digests")?;
+    Ok(record.doubt.is_none())
 }
 
 impl TrustRecord {

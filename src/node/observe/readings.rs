@@ -3,12 +3,16 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::{Duration, Instant};
 
+use aegis_answers::cluster::{NodeNumber, NodeSettings};
 use aegis_answers::node::{Alarm, ClusterReadings, NodeReading};
 use aegis_api::metrics::Exporter;
+use aegis_config::Config;
 use aegis_crypto::Digest;
 use aegis_explain::diagnosed_metrics;
+use aegis_ledger::query;
 use aegis_peers::{Lane, NodeId, PeerMethod, PeerRefusal, Peers, RefusalCode};
 use aegis_raft::RaftNode;
+use aegis_storage::Store;
 use bytes::Bytes;
 use futures::FutureExt as _;
 use futures::future::{BoxFuture, Shared, join_all};
@@ -23,6 +27,8 @@ use super::{metrics, targets};
 /// The method by which a node asks another for its [`NodeReading`]. The answer is JSON, to which later versions can add
 /// members.
 pub(crate) const READING: PeerMethod = PeerMethod::call("/reading", Lane::Control, 64, 64 << 10);
+/// Like [`READING`], for its [`NodeSettings`].
+pub(crate) const SETTINGS: PeerMethod = PeerMethod::call("/settings", Lane::Control, 64, 64 << 10);
 
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(1);
 /// All requests within this time get the same answer, so that clients cannot make a node flood the others.
@@ -44,7 +50,8 @@ pub(crate) struct OwnReading {
     pub(crate) fixed: NodeReading,
     pub(crate) alarms: watch::Receiver<Vec<Alarm>>,
     pub(crate) metrics: Exporter,
-    pub(crate) admin_token_sha256: Digest,
+    pub(crate) config: Arc<Config>,
+    pub(crate) store: Store,
     pub(crate) raft: Arc<RaftNode>,
     pub(crate) contacts: Arc<Contacts>,
 }
@@ -66,9 +73,34 @@ impl OwnReading {
                 silent_peers,
                 ..self.fixed
             },
-            admin_token_sha256: Some(self.admin_token_sha256),
+            admin_token_sha256: Some(self.config.cluster.admin_token_sha256),
         })
         .await
+    }
+
+    async fn settings(&self) -> anyhow::Result<NodeSettings> {
+        let authorities = tokio::fs::read_to_string(&self.config.peers.authority).await;
+        let authorities = authorities.unwrap_or_else(|error| {
+            tracing::warn!(target: targets::BACKEND, %error, "cannot read `peers.authority`");
+            String::new()
+        });
+        let identity = self.store.identity();
+        Ok(NodeSettings {
+            cluster_id: identity.cluster_id,
+            incarnation: identity.incarnation,
+            restores: query::core(&self.store.view())?.restores.into(),
+            node_id: NodeNumber(identity.node_id),
+            settings: self.config.settings(),
+            admin_token_check: self.config.admin_token_check(),
+            authorities: aegis_config::certificate_digests(&authorities),
+        })
+    }
+
+    pub(crate) async fn answer_with_settings(self) -> Result<Bytes, PeerRefusal> {
+        let settings = self.settings().await.map_err(PeerRefusal::failed)?;
+        Ok(serde_json::to_vec(&settings)
+            .map_err(PeerRefusal::failed)?
+            .into())
     }
 
     /// Answers the question of another node.
@@ -98,6 +130,16 @@ impl ReadingCollector {
             peers,
             newest: Mutex::default(),
         }
+    }
+
+    pub(crate) async fn settings(&self, member: NodeId) -> anyhow::Result<NodeSettings> {
+        if member == self.own.raft.id() {
+            return self.own.settings().await;
+        }
+        let answer = self
+            .peers
+            .call(member, SETTINGS, Bytes::new(), ANSWER_TIMEOUT);
+        Ok(serde_json::from_slice(&answer.await?)?)
     }
 
     pub(crate) fn collect(&self) -> Collection {

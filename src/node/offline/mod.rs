@@ -10,6 +10,7 @@ mod restore;
 mod snapshot_status;
 mod start_check;
 mod stopped;
+mod testimony;
 
 pub use aegis_drafting::merge_deletion_lists;
 pub use aegis_raft::restores_before;
@@ -24,3 +25,4 @@ pub use snapshot_status::{
 };
 pub use start_check::{StartOutlook, check_files, outlook};
 pub use stopped::{StoredData, back_up_folder, store_folder};
+pub use testimony::{HistoryMark, SeatTestimony, TablesScan};

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use aegis_config::Config;
 use aegis_drafting::{DeletionList, FOLDER, write_folder_backup};
+use aegis_ledger::query;
 use aegis_storage::{Applied, CheckedFolder, StoreOptions, StoreView, write_snapshot};
 use anyhow::{Context as _, Result};
 use jiff::Timestamp;
@@ -13,6 +14,7 @@ use serde::{Deserialize, Serialize};
 use super::backup_file::{BackupHead, BackupPart, BackupWriter};
 use super::members::{self, SavedMember};
 use super::snapshot_status::DataPosition;
+use super::testimony::SeatTestimony;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct StoredData {
@@ -20,6 +22,10 @@ pub struct StoredData {
     pub node: u64,
     pub position: DataPosition,
     pub members: Vec<SavedMember>,
+    /// False for restored data on which no cluster has run yet.
+    pub has_run: bool,
+    /// `None` if the records of the seat are damaged. The tables can still be restored.
+    pub testimony: Option<SeatTestimony>,
 }
 
 impl StoredData {
@@ -35,6 +41,8 @@ impl StoredData {
                     index: applied.index,
                 },
                 members: members::at(applied)?,
+                has_run: query::core(view)?.incarnation == identity.incarnation,
+                testimony: SeatTestimony::read(view).ok(),
             })
         })
     }

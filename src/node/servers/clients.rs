@@ -124,8 +124,6 @@ fn settings(config: &Config, security: Security, traces: bool) -> ApiSettings {
             send_timeout: ms(api.subscriber_timeout_ms),
             ..EventLimits::default()
         },
-        reported: config.settings(),
-        admin_token_check: config.admin_token_check(),
         ..ApiSettings::new(config.cluster.admin_token_sha256)
     }
 }

@@ -6,4 +6,5 @@ mod peers;
 
 pub(crate) use address::listenable;
 pub(super) use clients::{ClientServers, listen};
+pub use peers::peer_methods;
 pub(super) use peers::{NodeService, PeerListener};

@@ -6,8 +6,8 @@ use aegis_committee::{FETCH, Fetcher, MESSAGES, NOTICES, SeatHandle};
 use aegis_config::Config;
 use aegis_drafting::Drafting;
 use aegis_peers::{
-    DrainResult, Endpoint, FrameStream, Peer, PeerMethod, PeerRefusal, PeerServer, PeerService,
-    RefusalCode,
+    DrainResult, Endpoint, FrameStream, Methods, Peer, PeerMethod, PeerRefusal, PeerServer,
+    PeerService, RefusalCode,
 };
 use anyhow::{Context, Result};
 use bytes::Bytes;
@@ -22,9 +22,24 @@ use crate::cluster::control::ClusterControl;
 use crate::cluster::reports::{LEVEL, PeerReports};
 use crate::comparison::{Comparisons, TABLES};
 use crate::drafts::{self, DRAFTS};
-use crate::observe::readings::{OwnReading, READING};
+use crate::observe::readings::{OwnReading, READING, SETTINGS};
 use crate::replica::LedgerReplica;
 use crate::seat::NodeSeats;
+
+/// Returns all methods that a node serves to other nodes.
+pub fn peer_methods() -> impl Iterator<Item = PeerMethod> {
+    aegis_raft::METHODS.into_iter().chain([
+        ADMIN_COMMAND,
+        MESSAGES,
+        NOTICES,
+        FETCH,
+        LEVEL,
+        READING,
+        SETTINGS,
+        TABLES,
+        DRAFTS,
+    ])
+}
 
 pub(crate) struct PeerListener {
     task: JoinHandle<DrainResult>,
@@ -35,20 +50,11 @@ impl PeerListener {
     pub(crate) async fn start(
         config: &Config,
         endpoint: Arc<Endpoint>,
-        service: NodeService,
+        service: Arc<dyn PeerService>,
     ) -> Result<Self> {
-        let methods = aegis_raft::methods()
-            .and(ADMIN_COMMAND)
-            .and_then(|methods| methods.and(MESSAGES))
-            .and_then(|methods| methods.and(NOTICES))
-            .and_then(|methods| methods.and(FETCH))
-            .and_then(|methods| methods.and(LEVEL))
-            .and_then(|methods| methods.and(READING))
-            .and_then(|methods| methods.and(TABLES))
-            .and_then(|methods| methods.and(DRAFTS))
-            .context("two methods have the same path")?;
+        let methods = Methods::new(peer_methods()).context("two methods have the same path")?;
         let listen = listenable(config.peers.listen);
-        let server = PeerServer::bind(listen, endpoint, methods, Arc::new(service))
+        let server = PeerServer::bind(listen, endpoint, methods, service)
             .await
             .context("cannot listen for other nodes; check `peers.listen`")?;
         let stop = CancellationToken::new();
@@ -110,13 +116,16 @@ impl PeerService for NodeService {
         body: Bytes,
     ) -> BoxFuture<'static, Result<Bytes, PeerRefusal>> {
         if method == LEVEL {
-            return future::ready(self.reports.answer(&body)).boxed();
+            return Arc::clone(&self.reports).answer(from.node_id, body).boxed();
         }
         if method == FETCH {
             return future::ready(self.fetcher.answer(&body)).boxed();
         }
         if method == READING {
             return self.reading.clone().answer().boxed();
+        }
+        if method == SETTINGS {
+            return self.reading.clone().answer_with_settings().boxed();
         }
         if method == TABLES {
             return Arc::clone(&self.comparisons).answer(body).boxed();

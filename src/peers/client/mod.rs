@@ -11,7 +11,7 @@ use std::sync::{Arc, PoisonError, RwLock, RwLockReadGuard, RwLockWriteGuard};
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use futures::Stream;
+use futures::{Stream, StreamExt as _};
 use tokio::runtime::Handle;
 use tokio::sync::watch;
 use tokio_util::task::AbortOnDropHandle;
@@ -29,7 +29,11 @@ use crate::{Direction, Endpoint, ExchangeKind, FrameStream, Lane, NodeId, PeerMe
 #[derive(Clone)]
 pub struct Peers {
     pool: Arc<Pool>,
+    filter: Option<RequestFilter>,
 }
+
+/// Gets each message for a peer, and returns the one to send.
+pub type RequestFilter = Arc<dyn Fn(PeerMethod, Bytes) -> Bytes + Send + Sync>;
 
 struct Pool {
     endpoint: Arc<Endpoint>,
@@ -89,6 +93,24 @@ impl Peers {
                 runtime: Handle::current(),
                 peers: RwLock::default(),
             }),
+            filter: None,
+        }
+    }
+
+    /// Returns a handle of the same connections whose messages pass through `filter`.
+    #[must_use]
+    pub fn with_filter(self, filter: RequestFilter) -> Self {
+        Self {
+            filter: Some(filter),
+            ..self
+        }
+    }
+
+    fn filtered(&self, method: PeerMethod) -> impl Fn(Bytes) -> Bytes + use<> {
+        let filter = self.filter.clone();
+        move |message| match &filter {
+            Some(filter) => filter(method, message),
+            None => message,
         }
     }
 
@@ -150,6 +172,7 @@ impl Peers {
             "{} is a stream",
             method.path()
         );
+        let body = self.filtered(method)(body);
         self.observe(to, self.exchange(to, method, timeout)?.call(body).await)
     }
 
@@ -172,6 +195,7 @@ impl Peers {
             "{} is a call",
             method.path()
         );
+        let input = input.map(self.filtered(method));
         let opened = self.exchange(to, method, timeout)?.stream(input).await;
         self.observe(to, opened)
     }

@@ -16,7 +16,7 @@ use crate::apply::overlay::{Overlay, PendingChanges};
 use crate::apply::roster::Roster;
 use crate::log::commits::UrgentCommits;
 use crate::log::disk::{AppliedState, read_applied};
-use crate::machine::{self, AppliedCommand, Committed, Machine, Position};
+use crate::machine::{self, AppliedCommand, Committed, Machine, MachineError, Position};
 use crate::observer::Observer;
 use crate::record::{self, EntryRecordError};
 use crate::snapshot::Snapshots;
@@ -40,6 +40,8 @@ pub(crate) struct Applier {
     state: AppliedState,
     roster: Arc<Roster>,
     applied: watch::Sender<Option<u64>>,
+    /// The index of an entry that the machine cannot read. Nothing is applied from there on.
+    pub(crate) unreadable: watch::Sender<Option<u64>>,
     urgent: UrgentCommits,
     observer: Arc<dyn Observer>,
 }
@@ -63,6 +65,7 @@ impl Applier {
             state: AppliedState::default(),
             roster,
             applied,
+            unreadable: watch::Sender::default(),
             urgent,
             observer,
         };
@@ -123,7 +126,7 @@ impl Applier {
     /// Applies the entries in order.
     pub(crate) fn apply(&mut self, items: Vec<ApplierItem>) -> io::Result<()> {
         let mut items = items.into_iter();
-        while items.len() > 0 {
+        while items.len() > 0 && self.unreadable.borrow().is_none() {
             self.apply_batch(&mut items)?;
         }
         Ok(())
@@ -146,7 +149,16 @@ impl Applier {
             prepared -= 1;
             let (entry, responder) = items.next().expect("an item is left");
             membership_changed |= matches!(entry.payload, EntryPayload::Membership(_));
-            let applied = self.apply_entry(&tables, &pending, entry)?;
+            let at = entry.log_id;
+            let applied = match self.apply_entry(&tables, &pending, entry) {
+                Err(MachineError::Unreadable) => {
+                    tracing::error!(target: LOG_TARGET, index = at.index, "cannot read an entry of the log, so this node leaves Raft");
+                    self.unreadable.send_replace(Some(at.index));
+                    break;
+                }
+                applied => applied.map_err(io::Error::other)?,
+            };
+            self.state.last = Some(at);
             pending.extend(applied.changes);
             compares = applied.compares;
             answers.extend(responder.map(|responder| (responder, applied.answer)));
@@ -199,15 +211,14 @@ impl Applier {
         tables: &dyn Archive,
         pending: &PendingChanges,
         entry: RaftEntry,
-    ) -> io::Result<AppliedCommand> {
+    ) -> Result<AppliedCommand, MachineError> {
         let at = entry.log_id;
         if let Some(last) = self.state.last.filter(|last| at.index <= last.index) {
-            return Err(io::Error::other(AppliedTwice {
+            return Err(MachineError::new(AppliedTwice {
                 last: last.index,
                 found: at.index,
             }));
         }
-        self.state.last = Some(at);
         tracing::trace!(
             target: LOG_TARGET,
             index = at.index,
@@ -235,16 +246,13 @@ impl Applier {
         pending: &PendingChanges,
         at: LogId,
         command: &RaftCommand,
-    ) -> io::Result<AppliedCommand> {
-        let entry = machine_entry(at, command).map_err(io::Error::other)?;
+    ) -> Result<AppliedCommand, MachineError> {
+        let entry = machine_entry(at, command).map_err(MachineError::new)?;
         let archive = Overlay {
             base: tables,
             pending,
         };
-        let applied = self
-            .machine
-            .apply(&archive, entry)
-            .map_err(io::Error::other)?;
+        let applied = self.machine.apply(&archive, entry)?;
         if applied.urgent {
             self.urgent.add(at.index);
         }

@@ -103,6 +103,13 @@ impl Roster {
         known.learners.contains(&node)
     }
 
+    /// Before the first entry is applied, a node knows only the founding voters.
+    pub(crate) fn is_voter(&self, node: RawId) -> bool {
+        let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
+        known.members.is_empty()
+            || (known.members.contains(&node) && !known.learners.contains(&node))
+    }
+
     pub(crate) fn removed_members(&self) -> Vec<RawId> {
         let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
         known.used.difference(&known.members).copied().collect()

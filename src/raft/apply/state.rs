@@ -53,6 +53,7 @@ enum MachineJob {
 pub(crate) struct StateMachine {
     worker: Worker,
     applier: Arc<Mutex<Applier>>,
+    pub(crate) unreadable: watch::Receiver<Option<u64>>,
     store: Store,
     snapshots: Snapshots,
 }
@@ -117,10 +118,12 @@ impl StateMachine {
             urgent,
             observer,
         );
+        let unreadable = applier.unreadable.subscribe();
         let applier = Arc::new(Mutex::new(applier));
         let this = Self {
             worker: Worker::start(Arc::clone(&applier))?,
             applier,
+            unreadable,
             store,
             snapshots,
         };

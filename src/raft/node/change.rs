@@ -1,9 +1,12 @@
 //! Changes of the membership. They add, promote, move or remove one node at a time, by joint consensus.
+//!
+//! Each change can have a `record`: a command that is committed after the checks, and before the change.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use aegis_peers::NodeId;
+use bytes::Bytes;
 use openraft::async_runtime::watch::WatchReceiver as _;
 use openraft::errors::{ChangeMembershipError, ClientWriteError, RaftError};
 use openraft::{ChangeMembers, Precondition};
@@ -11,6 +14,7 @@ use openraft::{ChangeMembers, Precondition};
 use crate::addresses::MemberAddresses;
 use crate::members::{lag, silence, silence_text};
 use crate::node::RaftNode;
+use crate::submit::RaftSubmitError;
 use crate::types::{Metrics, RawId, Types, node_id};
 
 /// Why the membership was not changed.
@@ -79,11 +83,12 @@ impl RaftNode {
         &self,
         id: NodeId,
         node: MemberAddresses,
+        record: Option<Bytes>,
     ) -> Result<(), MembershipError> {
         check_address(&node.peer_addr)?;
         let metrics = self.leading()?;
         match metrics.membership_config.membership().get_node(&id.get()) {
-            Some(present) if *present == node => return Ok(()),
+            Some(present) if *present == node => return self.prepare(record).await,
             Some(present) => {
                 return Err(MembershipError::AlreadyMember {
                     id,
@@ -96,13 +101,14 @@ impl RaftNode {
         self.change(
             ChangeMembers::AddNodes(BTreeMap::from([(id.get(), node)])),
             true,
+            record,
         )
         .await
     }
 
     /// Makes a learner a voter. Fails if the learner is silent or lacks too many log entries.
     /// Promoting a voter changes nothing.
-    pub async fn promote(&self, id: NodeId) -> Result<(), MembershipError> {
+    pub async fn promote(&self, id: NodeId, record: Option<Bytes>) -> Result<(), MembershipError> {
         let metrics = self.leading()?;
         match current_role(&metrics, id.get()) {
             CurrentRole::Absent => return Err(MembershipError::NotMember { id }),
@@ -110,8 +116,12 @@ impl RaftNode {
             CurrentRole::Learner => {}
         }
         self.check_learner(&metrics, id)?;
-        self.change(ChangeMembers::AddVoterIds(BTreeSet::from([id.get()])), true)
-            .await
+        self.change(
+            ChangeMembers::AddVoterIds(BTreeSet::from([id.get()])),
+            true,
+            record,
+        )
+        .await
     }
 
     fn is_silent(&self, metrics: &Metrics, id: NodeId) -> bool {
@@ -138,7 +148,12 @@ impl RaftNode {
 
     /// Gives the vote of a silent node to a learner, in one change. The silent node stays in the cluster as a learner.
     /// Fails if the voter answers, or if the learner is silent or lacks too many log entries.
-    pub async fn replace_voter(&self, id: NodeId, by: NodeId) -> Result<(), MembershipError> {
+    pub async fn replace_voter(
+        &self,
+        id: NodeId,
+        by: NodeId,
+        record: Option<Bytes>,
+    ) -> Result<(), MembershipError> {
         let metrics = self.leading()?;
         // During a joint membership, the caller cannot have known which voters remain.
         if metrics
@@ -168,7 +183,7 @@ impl RaftNode {
         let unchanged = Precondition::LastMembershipLogId {
             last_membership_log_id: *metrics.membership_config.log_id(),
         };
-        self.await_first_commit().await;
+        self.prepare(record).await?;
         let changed = self.core.change_membership_if(change, true, [unchanged]);
         written(changed.await)
     }
@@ -180,6 +195,7 @@ impl RaftNode {
         id: NodeId,
         peer_addr: String,
         api_addr: String,
+        record: Option<Bytes>,
     ) -> Result<(), MembershipError> {
         check_address(&peer_addr)?;
         let metrics = self.leading()?;
@@ -194,23 +210,30 @@ impl RaftNode {
             return Ok(());
         }
         let nodes = BTreeMap::from([(id.get(), node)]);
-        self.change(ChangeMembers::SetNodes(nodes), true).await
+        self.change(ChangeMembers::SetNodes(nodes), true, record)
+            .await
     }
 
     /// Removes a member for good. If a leader removes itself, it keeps leading until the removal is committed. Then it
     /// transfers leadership and stops leading.
-    pub async fn remove(&self, id: NodeId) -> Result<(), MembershipError> {
+    pub async fn remove(&self, id: NodeId, record: Option<Bytes>) -> Result<(), MembershipError> {
         let metrics = self.leading()?;
         let ids = BTreeSet::from([id.get()]);
         match current_role(&metrics, id.get()) {
             CurrentRole::Absent => Err(MembershipError::NotMember { id }),
-            CurrentRole::Learner => self.change(ChangeMembers::RemoveNodes(ids), false).await,
+            CurrentRole::Learner => {
+                self.change(ChangeMembers::RemoveNodes(ids), false, record)
+                    .await
+            }
             CurrentRole::Voter
                 if metrics.membership_config.membership().voter_ids().count() == 1 =>
             {
                 Err(MembershipError::LastVoter { id })
             }
-            CurrentRole::Voter => self.change(ChangeMembers::RemoveVoters(ids), false).await,
+            CurrentRole::Voter => {
+                self.change(ChangeMembers::RemoveVoters(ids), false, record)
+                    .await
+            }
         }
     }
 
@@ -231,13 +254,14 @@ impl RaftNode {
         &self,
         change: ChangeMembers<RawId, MemberAddresses>,
         retain: bool,
+        record: Option<Bytes>,
     ) -> Result<(), MembershipError> {
-        self.await_first_commit().await;
+        self.prepare(record).await?;
         written(self.core.change_membership(change, retain).await)
     }
 
     /// openraft refuses a change until the leader has committed an entry of its own term.
-    async fn await_first_commit(&self) {
+    async fn prepare(&self, record: Option<Bytes>) -> Result<(), MembershipError> {
         let is_settled = |now: &Metrics| {
             let term = now.local_committed.map(|id| id.leader_id.term);
             now.current_leader != Some(now.id) || term == Some(now.current_term)
@@ -245,6 +269,13 @@ impl RaftNode {
         let wait = self.core.wait(Some(self.settings.submit_deadline));
         // After a timeout, the change itself reports the problem.
         drop(wait.metrics(is_settled, "the first commit").await);
+        let Some(record) = record else { return Ok(()) };
+        match self.submit(record).await {
+            Ok(_) => Ok(()),
+            Err(RaftSubmitError::Stopping) => Err(MembershipError::Stopping),
+            Err(RaftSubmitError::Busy { .. }) => Err(MembershipError::InProgress),
+            Err(_) => Err(MembershipError::NotLeader { leader: None }),
+        }
     }
 }
 

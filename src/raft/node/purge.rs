@@ -13,6 +13,7 @@ impl RaftNode {
     /// Removes the log entries up to and including `upto`, which must have been applied, and waits at most this time. The
     /// entries may still be in the files of the store.
     pub async fn purge_log(&self, upto: u64, deadline: Duration) -> Result<(), LogInUse> {
+        self.handlers.receiver.end_abandoned().await;
         let trigger = self.core.trigger();
         // Only entries that a snapshot contains are purged. An error means that the core has stopped.
         trigger.snapshot().await.map_err(|_| LogInUse)?;

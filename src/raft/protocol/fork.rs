@@ -22,12 +22,12 @@ const LOG_TARGET: &str = "aegis_raft::fork";
 /// Returns true if a leader has an entry with this id, and the node has committed another history. `own` returns the id
 /// at an index of the node's log, unless it is purged.
 pub(crate) fn contradicts(id: LogId, committed: LogId, own: impl Fn(u64) -> Option<LogId>) -> bool {
-    id.index <= committed.index
-        && match own(id.index) {
-            Some(own) => own != id,
-            // Terms never fall along a log.
-            None => id.leader_id > committed.leader_id,
-        }
+    // Terms never fall along a log.
+    match own(id.index) {
+        _ if id.index > committed.index => id.leader_id < committed.leader_id,
+        Some(own) => own != id,
+        None => id.leader_id > committed.leader_id,
+    }
 }
 
 /// Compares histories by their hashes. Log ids are not enough: a node that was set back can lead in the same term again.
@@ -162,7 +162,7 @@ mod tests {
     use crate::types::log_id;
 
     #[test]
-    fn only_another_id_up_to_the_commit_index_is_a_fork() {
+    fn only_an_id_that_cannot_be_in_the_committed_history_is_a_fork() {
         // Entries up to 4 are purged, 5 to 7 are of term 2, and the uncommitted entry 8 is of term 3.
         let own = |index| {
             (5..=8)
@@ -178,6 +178,7 @@ mod tests {
             (3, 7, true),
             (1, 5, true),
             (3, 3, true),
+            (1, 9, true),
         ] {
             assert_eq!(
                 contradicts(log_id(term, index), log_id(2, 7), own),

@@ -6,8 +6,8 @@
 //!
 //! openraft's own timeouts are too short for a slow link or disk, and it accepts later answers.
 
-use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
+use std::collections::VecDeque;
+use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
 use aegis_peers::{FrameStream, Peers};
@@ -33,6 +33,7 @@ use crate::apply::roster::Roster;
 use crate::clock::check::ClockOffsets;
 use crate::log::commits::{self, UrgentCommits};
 use crate::log::set_back::Acknowledgements;
+use crate::protocol::answers::{FalseAnswer, LaterTerms, SentAppend};
 use crate::protocol::probe;
 use crate::protocol::rpc_error::{RpcError, network_error, rpc_error, unreachable};
 use crate::protocol::snapshot_transfer::Transmission;
@@ -64,6 +65,7 @@ pub(crate) struct NodeClients {
     pub(crate) stop: CancellationToken,
     pub(crate) urgent: UrgentCommits,
     pub(crate) roster: Arc<Roster>,
+    pub(crate) later_terms: Arc<LaterTerms>,
 }
 
 impl NodeClients {
@@ -168,10 +170,9 @@ impl RaftClient {
                 let answer = client
                     .call(APPEND, wire::append_to_wire(&request), within)
                     .await?;
-                let term = request.vote.leader_id.term;
                 client
                     .network
-                    .read_append_answer(client.target, term, &answer)
+                    .read_append_answer(client.target, SentAppend::of(&request), &answer)
             })
             .boxed()
     }
@@ -192,22 +193,23 @@ impl RaftClient {
         if has_gap(&first) {
             return Err(unreachable(&EntriesPurged { node: self.target }));
         }
-        let term = first.vote.leader_id.term;
         let ask = |probe| self.call(APPEND, probe, within);
         if let Some(refusal) = probe::skip_held_entries(&mut first, ask).await? {
-            let refusal = self.network.read_append_answer(self.target, term, &refusal);
+            let refusal =
+                self.network
+                    .read_append_answer(self.target, SentAppend::of(&first), &refusal);
             return Ok(stream::iter([refusal]).boxed());
         }
         // A later gap ends this stream, and openraft begins the next one with it.
         let rest = input.take_while(|request| ready(!has_gap(request)));
         let input = stream::iter([first]).chain(rest);
-        let sent = Arc::new(AtomicU64::new(0));
-        let counter = Arc::clone(&sent);
+        let unanswered = UnansweredAppends::default();
+        let sent = unanswered.clone();
         let (roster, target) = (Arc::clone(&self.network.roster), self.target);
         let is_learner = move || roster.is_learner(target);
         let input = commits::throttle_commits(input, self.network.urgent.subscribe(), is_learner);
         let frames = input.map(move |request| {
-            counter.fetch_add(1, Ordering::Relaxed);
+            sent.lock().push_back(SentAppend::of(&request));
             wire::append_to_wire(&request)
         });
         let opened = self
@@ -218,10 +220,9 @@ impl RaftClient {
         let answers = opened.map_err(|error| rpc_error(&error))?;
         let session = AppendSession {
             client: self,
-            term,
             answers,
-            sent,
-            answered: 0,
+            unanswered,
+            has_answered: false,
         };
         let next = |session: Option<AppendSession<'s>>| async move {
             let mut session = session?;
@@ -245,10 +246,19 @@ fn has_gap(request: &AppendEntriesRequest<Types>) -> bool {
 /// The leader's side of one stream of appends.
 struct AppendSession<'s> {
     client: &'s RaftClient,
-    term: u64,
     answers: FrameStream,
-    sent: Arc<AtomicU64>,
-    answered: u64,
+    unanswered: UnansweredAppends,
+    has_answered: bool,
+}
+
+/// It has at most one item for each entry in the log, and for each new commit index.
+#[derive(Clone, Default)]
+struct UnansweredAppends(Arc<Mutex<VecDeque<SentAppend>>>);
+
+impl UnansweredAppends {
+    fn lock(&self) -> MutexGuard<'_, VecDeque<SentAppend>> {
+        self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
 }
 
 impl AppendSession<'_> {
@@ -256,21 +266,21 @@ impl AppendSession<'_> {
     /// answered, the stream may be idle for any time.
     async fn next(&mut self) -> Option<Result<AppendOutcome, RpcError>> {
         loop {
-            let is_waiting = self.sent.load(Ordering::Relaxed) > self.answered;
+            let is_waiting = !self.unanswered.lock().is_empty();
             match timeout(self.client.network.replication_timeout, self.answers.next()).await {
                 // Without an error, openraft would resume its last replication, even if a snapshot has replaced it.
-                Ok(None) if self.answered == 0 => {
+                Ok(None) if !self.has_answered => {
                     let node = self.client.target;
                     return Some(Err(unreachable(&StreamUnanswered { node })));
                 }
                 Ok(None) => return None,
                 Ok(Some(Ok(answer))) => {
-                    self.answered += 1;
-                    return Some(self.client.network.read_append_answer(
-                        self.client.target,
-                        self.term,
-                        &answer,
-                    ));
+                    self.has_answered = true;
+                    let (node, sent) = (self.client.target, self.unanswered.lock().pop_front());
+                    return Some(match sent {
+                        Some(sent) => self.client.network.read_append_answer(node, sent, &answer),
+                        None => Err(unreachable(&FalseAnswer { node })),
+                    });
                 }
                 Ok(Some(Err(error))) => return Some(Err(network_error(&error))),
                 Err(_) if is_waiting && !self.client.is_sending() => {
@@ -290,11 +300,15 @@ impl NodeClients {
     fn read_append_answer(
         &self,
         from: RawId,
-        term: u64,
+        sent: SentAppend,
         answer: &[u8],
     ) -> Result<AppendOutcome, RpcError> {
         let AppendAnswer::V1 { result, clock_ms } =
             wire::decode(answer).map_err(|error| unreachable(&error))?;
+        if !sent.allows(result) {
+            return Err(unreachable(&FalseAnswer { node: from }));
+        }
+        let term = sent.leader.leader_id.term;
         self.offsets.record_clock(from, clock_ms);
         self.acknowledgements.record(from, term, result);
         match result {
@@ -303,7 +317,12 @@ impl NodeClients {
                 log_id: at.into(),
                 hint: None,
             })),
-            AppendResult::Outvoted(vote) => Ok(Err(AppendError::HigherVote(vote.into()))),
+            AppendResult::Outvoted(vote) => {
+                let vote = self.later_terms.believe(from, sent.leader, vote.into());
+                Ok(Err(AppendError::HigherVote(
+                    vote.map_err(|error| unreachable(&error))?,
+                )))
+            }
             AppendResult::Ahead { stamp_ms } => {
                 self.offsets.record_refusal(from, term, stamp_ms);
                 Err(unreachable(&TimestampsAhead {
@@ -380,11 +399,12 @@ pub(crate) async fn request_vote(
         granted,
         last,
     } = wire::decode(&answer).map_err(|error| unreachable(&error))?;
-    Ok(VoteResponse::new(
-        RaftVote::from(vote),
-        last.map(Into::into),
-        granted,
-    ))
+    let (mut vote, own) = (RaftVote::from(vote), request.vote.leader_id);
+    // openraft adopts a later vote. One for this node would make it a candidate without an election.
+    if vote.leader_id.voted_for == own.voted_for && vote.leader_id.term > own.term {
+        vote = RaftVote::new(vote.leader_id.term, voter);
+    }
+    Ok(VoteResponse::new(vote, last.map(Into::into), granted))
 }
 
 impl NetTransferLeader<Types> for RaftClient {
@@ -444,10 +464,20 @@ impl NetSnapshot<Types> for RaftClient {
             leader: vote,
             step_timeout: option.hard_ttl(),
         };
-        tokio::select! {
-            closed = cancel => Err(closed.into()),
-            sent = transmission.send(snapshot) => sent,
+        let response = tokio::select! {
+            closed = cancel => return Err(closed.into()),
+            sent = transmission.send(snapshot) => sent?,
+        };
+        if response.vote == vote {
+            return Ok(response);
         }
+        let later = self
+            .network
+            .later_terms
+            .believe(self.target, vote, response.vote);
+        Ok(SnapshotResponse::new(
+            later.map_err(|error| unreachable(&error))?,
+        ))
     }
 }
 

@@ -1,10 +1,10 @@
 //! Checks a leader's requests before openraft sees them, since openraft believes whoever claims to lead (ADR 52).
 //!
 //! Most requests pass at a glance. About a doubtful one, the node asks the other members. It waits only a moment for
-//! them, and their silence is never a reason to refuse, so a majority of the voters still needs nobody else.
+//! them. Their silence is a reason to refuse only a learner, so a majority of the voters still needs nobody else.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_peers::{NodeId, PeerError, PeerRefusal, Peers, RefusalCode};
@@ -18,8 +18,10 @@ use crate::admission::Admission;
 use crate::apply::state::Core;
 use crate::clock::Clock;
 use crate::observer::Observer;
+use crate::protocol::claims::LeaderClaims;
 use crate::protocol::contact::LeaderContacts;
 use crate::protocol::fork::{self, ForkWatch, HistoryHashes};
+use crate::protocol::shape;
 use crate::record;
 use crate::types::{LogId, Payload, RaftEntry, RaftVote, RawId, StoredMembership, Types, node_id};
 use crate::wire::{self, INQUIRY, Inquiry, InquiryAnswer, Question, check_sender};
@@ -55,6 +57,7 @@ pub(crate) struct Screening {
     pub(crate) observer: Arc<dyn Observer>,
     pub(crate) contacts: LeaderContacts,
     pub(crate) forks: ForkWatch,
+    pub(crate) claims: Arc<Mutex<LeaderClaims>>,
     pub(crate) hashes: HistoryHashes,
 }
 
@@ -94,7 +97,7 @@ impl Screening {
     }
 
     /// Returns true if a majority of the voters does not know a node as a voter. This node alone may have missed its
-    /// promotion, but no majority can have.
+    /// promotion, but no majority can have. A doubted learner is no voter until a voter says so.
     async fn is_no_voter(&self, vote: &RaftVote) -> bool {
         let node = vote.leader_id.voted_for;
         let membership = {
@@ -112,12 +115,15 @@ impl Screening {
         }
         let voters = membership.voter_ids().filter(|voter| *voter != self.id);
         let mut replies = self.ask(voters, Question::IsVoter(node));
+        let is_doubted =
+            membership.membership().get_node(&node).is_some() && self.admission.doubts_learners();
         let mut denying = BTreeSet::from([self.id]);
         while !is_majority(&membership, &denying) {
             match replies.next().await {
                 Some((voter, Reply::No)) => _ = denying.insert(voter),
+                Some((_, Reply::Yes)) if is_doubted => return false,
                 Some(_) => {}
-                None => return false,
+                None => return is_doubted,
             }
         }
         true
@@ -131,13 +137,10 @@ impl Screening {
         opens_stream: bool,
     ) -> Result<AppendEntriesRequest<Types>, Rejection> {
         let mut request = wire::append_to_core(frame).map_err(|error| error.to_refusal())?;
-        keep_commit_within_log(&mut request)?;
+        shape::check_append(&mut request)?;
         self.check_leader(from, &request.vote).await?;
         self.contacts.record(from);
-        if let Some(committed) = self.contradicted_commit(&request).await? {
-            self.forks.record(request.vote, committed.index);
-            return Err(forked(from).into());
-        }
+        self.check_history(from, &mut request).await?;
         if opens_stream {
             self.compare_hashes(from, request.vote).await?;
         }
@@ -170,34 +173,59 @@ impl Screening {
         Err(forked(from))
     }
 
-    /// Returns this node's last committed entry if an append belongs to another history.
-    async fn contradicted_commit(
+    /// Refuses an append that belongs to another history, or contradicts an earlier one of its leader.
+    async fn check_history(
         &self,
-        request: &AppendEntriesRequest<Types>,
-    ) -> Result<Option<LogId>, PeerRefusal> {
+        from: NodeId,
+        request: &mut AppendEntriesRequest<Types>,
+    ) -> Result<(), PeerRefusal> {
         let (vote, previous) = (request.vote, request.prev_log_id);
+        // After a commit in the leader's term, all later entries have that term, so none can conflict.
         let is_plain = {
             let metrics = self.core.metrics();
             let metrics = metrics.borrow_watched();
             let follows = |committed: LogId| {
-                previous.is_some_and(|id| id == committed || id.index > committed.index)
+                committed.leader_id.term == vote.leader_id.term && previous >= Some(committed)
             };
-            metrics.vote == vote && metrics.local_committed.is_none_or(follows)
+            metrics.vote == vote && metrics.local_committed.is_some_and(follows)
         };
         if is_plain {
-            return Ok(None);
+            return Ok(());
         }
         let entries = request.entries.iter().map(|entry| entry.log_id);
-        let ids: Vec<LogId> = previous.into_iter().chain(entries).collect();
-        let found = self.core.with_raft_state(move |state| {
-            // A leader that was deposed honestly sends other ids too, and openraft refuses it.
-            let is_deposed = vote.leader_id.term < state.vote_ref().leader_id.term;
-            let committed = *state.local_committed().filter(|_| !is_deposed)?;
-            let contradicts =
-                |id: &LogId| fork::contradicts(*id, committed, |index| state.log_ids.get(index));
-            ids.iter().any(contradicts).then_some(committed)
+        let ids = Vec::from_iter(
+            previous
+                .into_iter()
+                .chain(entries)
+                .chain(request.leader_commit),
+        );
+        let (claims, forks) = (Arc::clone(&self.claims), self.forks.clone());
+        let is_in_office = self.core.with_raft_state(move |state| {
+            // A leader that was deposed honestly sends other ids too.
+            if vote.leader_id.term < state.vote_ref().leader_id.term {
+                return Ok(false);
+            }
+            let own = |index| state.log_ids.get(index);
+            if let Some(&committed) = state.local_committed()
+                && ids.iter().any(|id| fork::contradicts(*id, committed, own))
+            {
+                forks.record(vote, committed.index);
+                return Err(forked(from));
+            }
+            if vote.partial_cmp(state.vote_ref()).is_none() {
+                return Ok(false);
+            }
+            let mut claims = claims.lock().unwrap_or_else(PoisonError::into_inner);
+            *claims = claims.with(vote, &ids, own).ok_or_else(|| {
+                PeerRefusal::new(RefusalCode::Malformed, "the leader contradicts itself")
+            })?;
+            Ok(true)
         });
-        found.await.map_err(PeerRefusal::unavailable)
+        // openraft refuses the entries of another leader, but not its commit.
+        if !is_in_office.await.map_err(PeerRefusal::unavailable)?? {
+            request.leader_commit = None;
+        }
+        Ok(())
     }
 
     /// Refuses entries that are further ahead of this node's clock than the tolerance, since they could close votes too
@@ -339,23 +367,6 @@ impl Screening {
         // A core that has stopped knows nothing.
         known.await.unwrap_or(false)
     }
-}
-
-/// openraft commits up to the lesser of two log ids, the leader's commit and the end of the own log, and compares their
-/// terms first. So a commit of an earlier term than that end can lie beyond it, and the node would skip the entries in
-/// between. Such a commit is dropped: the leader names one of its own term as soon as it has committed anything.
-fn keep_commit_within_log(request: &mut AppendEntriesRequest<Types>) -> Result<(), PeerRefusal> {
-    let term = request.vote.leader_id.term;
-    let entries = request.entries.iter().map(|entry| entry.log_id);
-    let mut ids = request.prev_log_id.into_iter().chain(entries);
-    if ids.any(|id| id.leader_id.term > term) {
-        let why = "an entry has a later term than its leader";
-        return Err(PeerRefusal::new(RefusalCode::Malformed, why));
-    }
-    request
-        .leader_commit
-        .take_if(|id| id.leader_id.term != term);
-    Ok(())
 }
 
 /// The result of asking all members except the leader whether they have an entry.

@@ -12,6 +12,7 @@ use openraft::raft::WriteOption;
 use tokio::time::{Instant, timeout_at};
 
 use super::{Submission, SubmitOutcome};
+use crate::admission::Decline;
 use crate::clock::check::ClockOffsets;
 use crate::leader_access::LeaderAccess;
 use crate::machine::{Committed, Position};
@@ -106,13 +107,30 @@ impl Batch {
         outcomes
     }
 
+    fn message(&self, shows_credentials: bool) -> Forward<'_> {
+        if !shows_credentials {
+            return Forward::V1 {
+                payloads: self.payloads().map(|payload| Blob(payload)).collect(),
+            };
+        }
+        let commands = self.submissions.iter().flat_map(|submission| {
+            let open = submission.open.iter();
+            open.map(|(_, payload)| (Blob(payload), Blob(&submission.credential)))
+        });
+        Forward::V2 {
+            commands: commands.collect(),
+        }
+    }
+
     /// Forwards the batch to the leader. If another node becomes the leader in the meantime, the old leader has a short
     /// time to answer. After that time, the outcome is unknown.
     async fn forward(&self, leader: RawId, leader_access: &LeaderAccess) -> Vec<SubmitOutcome> {
-        let payloads: Vec<Blob<'_>> = self.payloads().map(|payload| Blob(payload)).collect();
-        let count = payloads.len();
-        let bytes = payloads.iter().map(|payload| payload.0.len()).sum();
-        let body = wire::encode_large(&Forward::V1 { payloads }, count, bytes);
+        let count = self.payloads().count();
+        let has_credentials = self.submissions.iter().any(|it| !it.credential.is_empty());
+        let shows_credentials = has_credentials
+            && leader_access.admission.forwards_credentials()
+            && other_voters(&leader_access.core.metrics().borrow_watched()).contains(&leader);
+        let body = wire::encode_large(&self.message(shows_credentials), count, self.bytes());
         let mut leadership = leader_access.leadership.clone();
         let deposed = async {
             // If the channel is closed, this node is stopping. The call then ends with its own timeout or error.
@@ -131,7 +149,7 @@ impl Batch {
             _ = tokio::time::timeout_at(self.deadline, deposed) => return vec![SubmitOutcome::Unknown; count],
         };
         match answer {
-            Ok(answer) => read_outcomes(&answer, count),
+            Ok(answer) => read_outcomes(&answer, count, has_credentials && !shows_credentials),
             Err(error) if error.is_without_effect() => vec![SubmitOutcome::NotWritten; count],
             Err(error) => {
                 tracing::debug!(leader, %error, "could not forward commands to the leader");
@@ -145,7 +163,7 @@ impl Batch {
 /// replicated. All other commands can safely be submitted again.
 const DEPOSED_GRACE: Duration = Duration::from_millis(100);
 
-fn read_outcomes(answer: &Bytes, count: usize) -> Vec<SubmitOutcome> {
+fn read_outcomes(answer: &Bytes, count: usize, has_withheld: bool) -> Vec<SubmitOutcome> {
     let outcomes = match wire::decode::<ForwardAnswer<'_>>(answer) {
         Ok(ForwardAnswer::V1 { outcomes }) if outcomes.len() == count => outcomes,
         Ok(ForwardAnswer::V1 { outcomes }) => {
@@ -171,7 +189,11 @@ fn read_outcomes(answer: &Bytes, count: usize) -> Vec<SubmitOutcome> {
         }),
         wire::WireOutcome::NotWritten => SubmitOutcome::NotWritten,
         wire::WireOutcome::Unknown => SubmitOutcome::Unknown,
-        wire::WireOutcome::Declined(why) => SubmitOutcome::Declined(why.into()),
+        wire::WireOutcome::Declined(why) => match why.into() {
+            // This node has yet to learn of the leader's promotion, or of the new level.
+            Decline::Unauthorized if has_withheld => SubmitOutcome::NotWritten,
+            why => SubmitOutcome::Declined(why),
+        },
     };
     outcomes.into_iter().map(outcome).collect()
 }

@@ -63,6 +63,7 @@ impl RaftSubmitError {
             Self::Declined(Decline::Busy) => "leader_busy",
             Self::Declined(Decline::LowSpace { .. }) => "leader_low_space",
             Self::Declined(Decline::Unreadable) => "leader_outdated",
+            Self::Declined(Decline::Unauthorized) => "unauthorized",
             Self::Stopping => "stopping",
         }
     }
@@ -96,6 +97,8 @@ impl SubmitOutcome {
 pub(crate) struct Submission {
     /// The commands without a final outcome, with their indexes in `outcomes`.
     open: Vec<(usize, Bytes)>,
+    /// Goes to the leader with the commands, but not into the log.
+    credential: Bytes,
     outcomes: Vec<SubmitOutcome>,
     reply: oneshot::Sender<Vec<SubmitOutcome>>,
     deadline: Instant,
@@ -160,9 +163,10 @@ impl Submitter {
     pub(crate) async fn submit(
         &self,
         payloads: Vec<Bytes>,
+        credential: Bytes,
     ) -> Result<Vec<Result<Committed, RaftSubmitError>>, RaftSubmitError> {
         let count = payloads.len();
-        let results = self.submit_with_retries(payloads).await;
+        let results = self.submit_with_retries(payloads, credential).await;
         match &results {
             Err(error) => self.observer.proposals_failed(count, error.reason()),
             Ok(results) => {
@@ -177,18 +181,10 @@ impl Submitter {
     async fn submit_with_retries(
         &self,
         payloads: Vec<Bytes>,
+        credential: Bytes,
     ) -> Result<Vec<Result<Committed, RaftSubmitError>>, RaftSubmitError> {
-        if let Some(large) = payloads
-            .iter()
-            .find(|payload| payload.len() > COMMAND_BYTES_MAX)
-        {
-            return Err(RaftSubmitError::TooLarge {
-                bytes: large.len(),
-                bytes_max: COMMAND_BYTES_MAX,
-            });
-        }
         let after = self.deadline;
-        let outcomes = self.enqueue(payloads, true)?.await;
+        let outcomes = self.enqueue(payloads, credential, true)?.await;
         let result = |outcome| match outcome {
             SubmitOutcome::Applied(committed) => Ok(committed),
             SubmitOutcome::NotWritten => Err(RaftSubmitError::NoLeader { after }),
@@ -207,15 +203,25 @@ impl Submitter {
         payloads: Vec<Bytes>,
     ) -> Result<Vec<SubmitOutcome>, RaftSubmitError> {
         let count = payloads.len();
-        let outcomes = self.enqueue(payloads, false)?.await;
+        let outcomes = self.enqueue(payloads, Bytes::new(), false)?.await;
         Ok(outcomes.unwrap_or_else(|_| vec![SubmitOutcome::Unknown; count]))
     }
 
     fn enqueue(
         &self,
         payloads: Vec<Bytes>,
+        credential: Bytes,
         is_retried: bool,
     ) -> Result<oneshot::Receiver<Vec<SubmitOutcome>>, RaftSubmitError> {
+        if let Some(large) = payloads
+            .iter()
+            .find(|payload| payload.len() > COMMAND_BYTES_MAX)
+        {
+            return Err(RaftSubmitError::TooLarge {
+                bytes: large.len(),
+                bytes_max: COMMAND_BYTES_MAX,
+            });
+        }
         if self.is_refusing.load(Ordering::Acquire) {
             return Err(RaftSubmitError::Stopping);
         }
@@ -231,6 +237,7 @@ impl Submitter {
         let submission = Submission {
             outcomes: vec![SubmitOutcome::NotWritten; payloads.len()],
             open: payloads.into_iter().enumerate().collect(),
+            credential,
             reply,
             deadline: Instant::now() + self.deadline,
             is_retried,

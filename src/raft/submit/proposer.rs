@@ -133,7 +133,7 @@ impl Proposer {
             bytes += next
                 .open
                 .iter()
-                .map(|(_, payload)| payload.len())
+                .map(|(_, payload)| payload.len() + next.credential.len())
                 .sum::<usize>();
             if !submissions.is_empty() && (commands > BATCH_COMMANDS_MAX || bytes > BATCH_BYTES_MAX)
             {
@@ -259,6 +259,7 @@ mod tests {
         let permit = Arc::new(Semaphore::new(1)).try_acquire_owned().unwrap();
         let mut submission = Submission {
             open: vec![(0, Bytes::new())],
+            credential: Bytes::new(),
             outcomes: vec![SubmitOutcome::NotWritten],
             reply,
             deadline: Instant::now(),

@@ -56,6 +56,7 @@ impl From<Decline> for v1::WireDecline {
                 floor_bytes,
             },
             Decline::Unreadable => Self::Unreadable,
+            Decline::Unauthorized => Self::Unauthorized,
         }
     }
 }
@@ -72,6 +73,7 @@ impl From<v1::WireDecline> for Decline {
                 floor_bytes,
             },
             v1::WireDecline::Unreadable => Self::Unreadable,
+            v1::WireDecline::Unauthorized => Self::Unauthorized,
         }
     }
 }

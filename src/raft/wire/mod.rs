@@ -6,6 +6,7 @@
 //! they arrived.
 
 mod blob;
+mod bounds;
 mod convert;
 mod v1;
 
@@ -16,6 +17,7 @@ use serde::{Deserialize, Serialize};
 use crate::types::RaftVote;
 
 pub(crate) use self::blob::Blob;
+pub(crate) use self::bounds::{SPARE_TERMS, term_max};
 pub(crate) use self::convert::{append_to_core, append_to_wire};
 pub(crate) use self::latest::*;
 
@@ -81,7 +83,7 @@ pub(crate) const SNAPSHOT: PeerMethod = PeerMethod::call(
     SMALL,
 );
 
-const METHODS: [PeerMethod; 12] = [
+pub const METHODS: [PeerMethod; 12] = [
     APPEND, REPLICATE, VOTE, PRE_VOTE, TRANSFER, FORWARD, BARRIER, APPLIED, CLOCK, REACH, INQUIRY,
     SNAPSHOT,
 ];

@@ -2,18 +2,21 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::Blob;
+use super::{Blob, bounds};
 
 /// A position in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct WireLogId {
+    #[serde(deserialize_with = "bounds::term")]
     pub(crate) term: u64,
+    #[serde(deserialize_with = "bounds::index")]
     pub(crate) index: u64,
 }
 
 /// A node's vote in a term: the candidate for which it voted, and whether a majority has elected this candidate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct WireVote {
+    #[serde(deserialize_with = "bounds::term")]
     pub(crate) term: u64,
     pub(crate) node: u64,
     pub(crate) committed: bool,
@@ -22,6 +25,7 @@ pub(crate) struct WireVote {
 /// A log entry. Its index is not sent, because it follows from the entry's position in the message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct WireEntry<'a> {
+    #[serde(deserialize_with = "bounds::term")]
     pub(crate) term: u64,
     #[serde(borrow)]
     pub(crate) record: Blob<'a>,
@@ -87,6 +91,7 @@ pub(crate) enum VoteAnswer {
 pub(crate) enum Transfer {
     V1 {
         leader: WireVote,
+        #[serde(deserialize_with = "bounds::node")]
         to: u64,
         last: Option<WireLogId>,
     },
@@ -111,6 +116,11 @@ pub(crate) enum Forward<'a> {
     V1 {
         #[serde(borrow)]
         payloads: Vec<Blob<'a>>,
+    },
+    /// Each command comes with its caller's credential, which may be empty. Known from level 8 on.
+    V2 {
+        #[serde(borrow)]
+        commands: Vec<(Blob<'a>, Blob<'a>)>,
     },
 }
 
@@ -149,6 +159,8 @@ pub(crate) enum WireDecline {
     LowSpace { free_bytes: u64, floor_bytes: u64 },
     /// The leader cannot read the command.
     Unreadable,
+    /// Known from level 8 on.
+    Unauthorized,
 }
 
 /// Asks the leader for the index that a linearizable read must wait for.
@@ -214,6 +226,7 @@ pub(crate) struct HistoryEnd {
     /// The leader that is asked.
     pub(crate) leader: WireVote,
     /// The index of the last committed entry.
+    #[serde(deserialize_with = "bounds::index")]
     pub(crate) index: u64,
     /// The digest of that entry, unless it is purged.
     pub(crate) digest: Option<[u8; 32]>,

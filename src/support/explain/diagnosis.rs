@@ -2,7 +2,7 @@
 
 mod clock;
 mod committee;
-mod fork;
+mod liar;
 mod limits;
 mod machine;
 mod members;
@@ -22,7 +22,7 @@ use serde::Serialize;
 
 use crate::cluster::{ClusterHealth, health_without};
 pub use committee::lost_quorum_remedy;
-pub use fork::{OwnStatus, diagnose_fork};
+pub use liar::diagnose_liar;
 pub use limits::SNAPSHOT_REFUSALS;
 pub use members::new_node;
 pub use metrics::{diagnosed_metrics, read_metrics};
@@ -155,6 +155,7 @@ impl Examination<'_> {
         findings.extend(self.versions());
         findings.extend(self.level());
         findings.extend(settings::findings(self));
+        liar::add_last_resort(&mut findings);
         // A restart, which other remedies advise, would destroy the data of such a node.
         findings.sort_by_key(|finding| finding.code != "files_lost");
         findings

@@ -45,7 +45,10 @@ impl Backup {
         let sent = cluster.invariants.clients.sent.clone();
         match cluster.world.random.chance(500) {
             true => drop(cluster.restore(&self.file)),
-            false => drop(cluster.restore_in_place(&format!("restore {}", self.file))),
+            false => {
+                cluster.restore_in_place(&format!("restore {}", self.file));
+                cluster.remove_old_data();
+            }
         }
         cluster.invariants.clients = ClientHistory {
             sent,

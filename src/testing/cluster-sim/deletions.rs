@@ -111,7 +111,7 @@ fn leftover(cluster: &mut Cluster) -> Option<String> {
         return Some(format!("this proposal has its ballots: {kept}"));
     }
     let found = |node| files_with(&cluster.file(node, "store"), WORD);
-    let files = String::from_iter(cluster.running().into_iter().map(found));
+    let files = String::from_iter(cluster.honest().into_iter().map(found));
     (!files.is_empty()).then(|| format!("these files have an erased word: {files}"))
 }
 
@@ -135,10 +135,18 @@ pub(crate) fn exported_bundle(
 /// Returns the ballots that the export has of a proposal, in a list or in the bundles of its rounds.
 pub(crate) fn exported_ballots(cluster: &Cluster, proposal: &str) -> Vec<Ballot> {
     if let Some(votes) = read(cluster, &format!("proposals/{proposal}/votes.jsonl")) {
-        return Vec::from_iter(votes.iter().map(|vote| Ballot::listed(proposal, vote)));
+        return Vec::from_iter(
+            votes
+                .iter()
+                .filter(|it| it["lost"] != true)
+                .map(|vote| Ballot::listed(proposal, vote)),
+        );
     }
     let mut ballots = Vec::new();
     for decision in read(cluster, "decisions.jsonl").unwrap() {
+        if decision["lost"] == true {
+            continue;
+        }
         let closing = ["ordinal", "index"].map(|name| decision[name].as_u64().unwrap());
         let Some(bundle) = exported_bundle(cluster, proposal, closing.into()) else {
             continue;

@@ -3,6 +3,7 @@
 use std::fmt;
 use std::str::FromStr;
 
+use aegis_ledger::EventPosition;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -18,14 +19,25 @@ pub enum Fact {
     Casting(Ballot),
     /// The cluster has acknowledged a ballot.
     Cast(Ballot),
-    /// A linearizable read of a proposal's ballots, which began after `after` ballots were acknowledged.
+    /// A linearizable read of a proposal's ballots, which began after `after` ballots were acknowledged and
+    /// `after_reads` reads had ended.
     Read {
         after: usize,
+        after_reads: usize,
         proposal: String,
         ballots: Vec<Ballot>,
     },
     /// All steps of a vote in the club were acknowledged in round 1, so the clients know its outcome.
     Foreseen { proposal: String, is_approved: bool },
+    /// The cluster has let a client use an approval.
+    Used(String),
+    /// The positions of the events that a client has followed through many nodes, and of those that one node has in the end.
+    Followed {
+        seen: Vec<EventPosition>,
+        stored: Vec<EventPosition>,
+    },
+    /// The unscripted liar has sent this.
+    Lied(String),
     /// A request has failed, so a write may or may not have taken effect.
     Failed(String),
 }
@@ -128,6 +140,9 @@ impl fmt::Display for Fact {
                     if *is_approved { "" } else { "not " }
                 )
             }
+            Self::Used(approval) => write!(f, "{approval} is used"),
+            Self::Followed { seen, .. } => write!(f, "{} events were followed", seen.len()),
+            Self::Lied(lie) => write!(f, "* lies: {lie}"),
             Self::Failed(error) => write!(f, "a request has failed: {error}"),
         }
     }

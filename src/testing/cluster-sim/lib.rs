@@ -28,7 +28,7 @@ pub mod order;
 pub mod plan;
 pub mod pretender;
 pub mod protocol;
-mod recovery;
+pub mod recovery;
 mod replacement;
 mod review;
 pub mod rotation;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_committee::MESSAGES;
-use aegis_crypto::{Digest, Hasher, SecretKey, dsse};
+use aegis_crypto::{Digest, SecretKey};
 use aegis_ledger::{Answer, Ballot, Command, Entry, LogIndex, Principal, RequestKey};
 use aegis_pbft::{Frame, Message, PrePrepare, Scope, Sequence, Signature, Value, View};
 use aegis_testkit::sign_vote;
@@ -83,6 +83,22 @@ impl Lie {
     }
 }
 
+/// Starts a node again as the unscripted liar. If it is no member, it becomes a standby first.
+pub(crate) fn begin_unscripted(cluster: &mut Cluster, liar: u64, permille: u64) {
+    if !cluster.ids().contains(&liar) {
+        assert_eq!(cluster.add_node("--standby"), liar);
+        cluster.add_learner(1, liar);
+        cluster.invariants.learners.insert(liar);
+    }
+    cluster.invariants.add_liar(liar);
+    cluster.unscripted = Some((liar, permille));
+    restart(cluster, liar);
+    if !cluster.invariants.trusts_raft() && cluster.world.random.chance(700) {
+        cluster.run_for(Duration::from_secs(2));
+        cluster.spawn_cli(&format!("cluster transfer-leader {liar}"));
+    }
+}
+
 fn lead_and_decline(cluster: &mut Cluster, liar: u64, declined: Declined) -> Repair {
     decline(cluster, liar, declined);
     cluster.spawn_cli(&format!("cluster transfer-leader {liar}"));
@@ -92,14 +108,14 @@ fn lead_and_decline(cluster: &mut Cluster, liar: u64, declined: Declined) -> Rep
 /// Makes a node decline these entries while it leads.
 pub fn decline(cluster: &mut Cluster, liar: u64, declined: Declined) {
     cluster.note(liar, format_args!("* declines {declined:?}"));
-    cluster.invariants.add_liar(liar);
+    cluster.invariants.add_liar_within_raft(liar);
     cluster.order::<()>(liar, &NodeOrder::Decline(declined));
 }
 
 /// Makes a node submit an entry without any check. Returns the ledger's answer if the leader has taken the entry.
 pub fn submit(cluster: &mut Cluster, liar: u64, entry: Vec<u8>) -> Option<Answer> {
     cluster.note(liar, "* submits a false entry");
-    cluster.invariants.add_liar(liar);
+    cluster.invariants.add_liar_within_raft(liar);
     let answer: Option<Vec<u8>> = cluster.order(liar, &NodeOrder::Submit(entry));
     answer.map(|answer| Answer::decode(&answer).unwrap())
 }
@@ -207,15 +223,7 @@ pub fn pre_prepare(cluster: &Cluster, liar: u64, sequence: u64, outcome: &str) -
         scope.cluster
     );
     let (view, value) = (View(liar - 1), Value::new(&statement, &[]).unwrap());
-    let digest = Hasher::tagged("aegis/pbft/pre-prepare/1")
-        .digest(&scope.cluster)
-        .u64(scope.incarnation)
-        .u64(scope.epoch)
-        .u64(view.0)
-        .u64(sequence)
-        .digest(&value.full_digest())
-        .finish();
-    let signed = dsse::pae("application/vnd.aegis.pre-prepare.v1", digest.as_bytes());
+    let signed = scope.pre_prepare(view, Sequence(sequence), &value.full_digest());
     let message = Message::PrePrepare(Arc::new(PrePrepare {
         view,
         sequence: Sequence(sequence),

@@ -28,6 +28,14 @@ pub enum NodeOrder {
     Submit(Vec<u8>),
 }
 
+/// The settings of the unscripted liar, which its node gets as an argument, in JSON.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct Lying {
+    pub seed: u64,
+    /// At most this many of 1,000 messages are false.
+    pub permille: u64,
+}
+
 /// The forwarded entries that a lying leader declines.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Declined {

@@ -30,6 +30,8 @@ pub struct Plan {
     /// The only node that may lie, or have a clock that is far off.
     pub suspect: u64,
     pub lies: Vec<Lie>,
+    /// If this is set, the suspect falsifies up to so many of 1,000 messages. It is a standby if no founder has its number.
+    pub unscripted: Option<u64>,
     /// The node whose seat gets a new key.
     pub rotated: Option<u64>,
     /// The node that a new one replaces.
@@ -84,6 +86,7 @@ impl Plan {
             pause_ms_max: *random.pick(&[2_000, 5_000, 5_000, 12_000]).unwrap(),
             suspect: random.between(1, voters + witnesses),
             lies,
+            unscripted: None,
             rotated: Some(random.between(1, voters + witnesses))
                 .filter(|_| random.chance(400) && may_lie),
             replaced: None,
@@ -109,6 +112,33 @@ impl Plan {
             plan.inspects_disks = false;
         }
         plan
+    }
+
+    /// Like [`Self::of`], for three voters and a witness beside the unscripted liar.
+    #[must_use]
+    pub fn with_liar(seed: u64) -> Self {
+        let (random, plan) = (&mut Random::new(seed.rotate_left(32)), Self::of(seed));
+        Self {
+            voters: 3,
+            witnesses: 1,
+            has_committee: true,
+            level: Level::LATEST.number(),
+            rises: false,
+            suspect: *random.pick(&[1, 1, 2, 3, 4, 4, 4, 5]).unwrap(),
+            lies: Vec::new(),
+            // Only calm runs test that every ballot counts.
+            faults: if random.chance(200) {
+                Vec::new()
+            } else {
+                plan.faults
+            },
+            unscripted: random.pick(&[20, 100, 300, 1_000]).copied(),
+            rotated: None,
+            replaced: None,
+            founds: false,
+            restores: false,
+            ..plan
+        }
     }
 }
 

@@ -170,7 +170,7 @@ impl Pretender {
     }
 
     /// The result is empty if the node refuses the call, or cannot be reached.
-    fn call(
+    pub fn call(
         &self,
         cluster: &mut Cluster,
         to: u64,

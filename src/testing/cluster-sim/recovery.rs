@@ -4,20 +4,20 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use crate::cluster::{Cluster, OPERATOR};
+use crate::cluster::{Cluster, OPERATOR, proposal};
 use crate::invariants::Invariant;
+use crate::world::Exit;
 
 const WRITES_WITHIN: Duration = Duration::from_secs(10);
 /// A leader may take ten seconds to notice that it must hand over.
 const WRITES_BESIDE_FAULT_WITHIN: Duration = Duration::from_secs(20);
 const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
 /// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
-const EXPECTED: [&str; 7] = [
+const EXPECTED: [&str; 6] = [
     "voters_even",
     "committee_small",
     "level_kept_back",
     "backup_old",
-    "old_data",
     "disk_slow",
     "link_full",
 ];
@@ -55,27 +55,76 @@ pub(crate) fn correct_false_time(cluster: &mut Cluster) {
     }
 }
 
-/// Returns false if a liar has stopped the cluster for good, and the doctor says so.
-pub(crate) fn recovers(cluster: &mut Cluster) -> bool {
-    let failing = first_without_write(cluster, &cluster.running(), WRITES_WITHIN);
-    let Some(node) = failing else { return true };
-    let report = cluster.doctor();
-    let has_forked = report["findings"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .any(|it| it["code"] == "history_forked");
-    Invariant::Recovery.require(has_forked && !cluster.invariants.liars().is_empty(), || {
-        format!("node {node} takes no write within {WRITES_WITHIN:?}; the doctor says {report}")
+pub(crate) fn require(
+    cluster: &mut Cluster,
+    step: impl FnOnce(&mut Cluster) -> Result<(), String>,
+) {
+    let result = step(cluster);
+    Invariant::Recovery.require(result.is_ok(), || {
+        format!(
+            "{}; the doctor says {}",
+            result.unwrap_err(),
+            cluster.doctor()
+        )
     });
-    false
 }
 
-pub(crate) fn finishes_its_work(cluster: &mut Cluster) {
+pub(crate) fn takes_writes(cluster: &mut Cluster) -> Result<(), String> {
+    match first_without_write(cluster, &cluster.honest(), WRITES_WITHIN) {
+        Some(node) => Err(format!(
+            "node {node} takes no write within {WRITES_WITHIN:?}"
+        )),
+        None => Ok(()),
+    }
+}
+
+/// Runs the restore that the doctor prints. If that asks, names the honest node with the best line.
+pub fn restore_after_liar(cluster: &mut Cluster) -> Exit {
+    const COMMAND: &str = "restore --from-nodes";
+    require(cluster, |cluster| {
+        let advised = cluster.within(CERTIFICATES_WITHIN, |it| {
+            it.doctor()
+                .to_string()
+                .contains(&format!("`aegis {COMMAND}`"))
+                .then_some(())
+        });
+        advised.ok_or_else(|| "a liar has stopped the cluster, but no remedy is printed".to_owned())
+    });
+    for id in cluster.running() {
+        cluster.kill(id);
+    }
+    let mut exit = cluster.cli(COMMAND);
+    if exit.stderr.contains("add --survivor") {
+        let candidates = exit.stderr.lines().filter_map(|line| {
+            let number = |after: &str| {
+                line.split_once(after)?
+                    .1
+                    .split([' ', ',', ':'])
+                    .next()?
+                    .parse::<u64>()
+                    .ok()
+            };
+            Some((number("all that ")?, number("closings ")?, number("node ")?))
+        });
+        let (.., node) = candidates
+            .filter(|(.., node)| !cluster.invariants.liars().contains(node))
+            .max()
+            .expect(&exit.stderr);
+        exit = cluster.cli(&format!("{COMMAND} --survivor {node}"));
+    }
+    Invariant::Recovery.require(exit.code == Some(0), || format!("{exit:?}"));
+    cluster.remove_old_data();
+    // A seat may have committed to a closing that got no certificate.
+    cluster.invariants.signatures.signed_by.clear();
+    cluster.start_all();
+    exit
+}
+
+pub(crate) fn finishes_its_work(cluster: &mut Cluster) -> Result<(), String> {
     let mut last = None;
     let finished = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
         cluster.run_for(Duration::from_secs(1));
-        last = cluster.running().into_iter().find_map(|node| {
+        last = cluster.honest().into_iter().find_map(|node| {
             let status = cluster.status(node).unwrap_or_default();
             let is_done = is_certified(&status)
                 && status["proposals"]["voting"] == 0
@@ -84,14 +133,31 @@ pub(crate) fn finishes_its_work(cluster: &mut Cluster) {
         });
         last.is_none().then_some(())
     });
-    Invariant::Recovery.require(finished.is_some(), || {
+    finished.ok_or_else(|| {
         format!(
-            "a node is not ready, or a vote has no certificate: {} {}",
-            last.unwrap(),
-            cluster.doctor()
+            "a node is not ready, or a vote has no certificate: {}",
+            last.unwrap()
         )
-    });
+    })
+}
 
+pub(crate) fn certifies_a_new_vote(cluster: &mut Cluster) -> Result<(), String> {
+    let (node, key) = (cluster.honest()[0], format!("new-{}", cluster.now_ms()));
+    let certified = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {
+        let opened =
+            cluster.try_post(node, "/proposals", Some(&key), &proposal("Afterwards", 5))?;
+        let id = opened.body["proposal_id"].as_str()?;
+        cluster.try_approve(node, id);
+        cluster.within(WRITES_WITHIN, |it| {
+            it.get_stale(node, &format!("/proposals/{id}/certificate"))
+        })
+    });
+    certified
+        .map(drop)
+        .ok_or_else(|| "a new vote gets no certificate".to_owned())
+}
+
+pub(crate) fn check_doctor(cluster: &mut Cluster) {
     let (is_whole, mut report) = (cluster.running() == cluster.ids(), Value::Null);
     let is_founded = cluster.invariants.signatures.may_be_founded;
     let is_true = cluster.within(cluster.patience(CERTIFICATES_WITHIN), |cluster| {

@@ -13,9 +13,7 @@ use crate::deletions::{Deletions, exported_ballots, exported_bundle};
 use crate::fact::Ballot;
 use crate::invariants::Invariant;
 use crate::order::{CLUB_ELECTORS, CLUB_TITLE};
-use crate::recovery::{
-    catches_up, correct_false_time, finishes_its_work, recovers, trust_right_clocks,
-};
+use crate::recovery;
 use crate::rotation::Rotation;
 use crate::world::ProcessId;
 
@@ -40,28 +38,59 @@ impl Review<'_> {
     pub(crate) fn check(&mut self, cluster: &mut Cluster) {
         cluster.note(OPERATOR, "* all faults have ended");
         let liars = cluster.invariants.liars().clone();
-        for liar in &liars {
-            catches_up(cluster, *liar);
-            cluster.kill(*liar);
+        // The unscripted liar goes on if it has no vote. The operator stops all other liars.
+        if !(cluster.unscripted.is_some() && cluster.invariants.trusts_raft()) {
+            for liar in &liars {
+                if cluster.unscripted.take().is_none() {
+                    recovery::catches_up(cluster, *liar);
+                }
+                cluster.kill(*liar);
+            }
         }
-        trust_right_clocks(cluster);
-        if recovers(cluster) {
-            correct_false_time(cluster);
-            if let Some(clients) = self.clients.take() {
-                let exit = cluster.wait_for_exit(clients);
-                assert_eq!(exit.code, Some(0), "{exit:?}");
+        recovery::trust_right_clocks(cluster);
+        recovery::require(cluster, |cluster| match self.recovers(cluster) {
+            Err(why) if !cluster.invariants.trusts_raft() => {
+                cluster.note(
+                    OPERATOR,
+                    format_args!("* the liar has stopped the cluster: {why}"),
+                );
+                self.await_clients(cluster);
+                recovery::restore_after_liar(cluster);
+                self.disturbances.push(0..cluster.now_ms());
+
+                self.recovers(cluster)
             }
-            finishes_its_work(cluster);
-            if let Some(rotation) = self.rotation {
-                rotation.review(cluster);
-            }
-            if let Some(deletions) = &mut self.deletions {
-                deletions.review(cluster);
-            }
-            cluster.cli("cluster compare");
-            check_proposals(cluster, self);
+            result => result,
+        });
+        if cluster.unscripted.is_none() {
+            recovery::check_doctor(cluster);
         }
+        if let Some(rotation) = self.rotation {
+            rotation.review(cluster);
+        }
+        if let Some(deletions) = &mut self.deletions {
+            deletions.review(cluster);
+        }
+        cluster.cli("cluster compare");
+        check_proposals(cluster, self);
         check_audit_logs(cluster);
+    }
+
+    fn recovers(&mut self, cluster: &mut Cluster) -> Result<(), String> {
+        recovery::takes_writes(cluster)?;
+        recovery::correct_false_time(cluster);
+        self.await_clients(cluster);
+        if !cluster.invariants.liars().is_empty() {
+            recovery::certifies_a_new_vote(cluster)?;
+        }
+        recovery::finishes_its_work(cluster)
+    }
+
+    fn await_clients(&mut self, cluster: &mut Cluster) {
+        if let Some(clients) = self.clients.take() {
+            let exit = cluster.wait_for_exit(clients);
+            assert_eq!(exit.code, Some(0), "{exit:?}");
+        }
     }
 }
 
@@ -72,23 +101,24 @@ fn text(value: &Value) -> String {
 /// After deletions the club is gone, and the export must have all other ballots.
 fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
     let has_deleted = review.deletions.is_some();
-    let trusts_raft = cluster.invariants.liars().is_empty();
+    let trusts_raft = cluster.invariants.trusts_raft();
     let mut stored = BTreeMap::new();
     for proposal in cluster.list("/proposals", "proposals") {
         let (title, id) = (text(&proposal["title"]), text(&proposal["proposal_id"]));
         if title.starts_with("Motion") {
             let twin = stored.insert(title.clone(), id);
-            Invariant::NothingLost.require(twin.is_none() || !trusts_raft, || {
-                format!("{title} is stored twice")
-            });
+            if trusts_raft {
+                Invariant::NothingLost
+                    .require(twin.is_none(), || format!("{title} is stored twice"));
+            }
         }
     }
     for (title, id) in &cluster.invariants.clients.proposals {
         let is_deleted = has_deleted && title.starts_with(CLUB_TITLE);
         let is_kept = stored.get(title) == Some(id) || is_deleted;
-        Invariant::NothingLost.require(is_kept || !trusts_raft, || {
-            format!("{title} was acknowledged as {id}")
-        });
+        if trusts_raft {
+            Invariant::NothingLost.require(is_kept, || format!("{title} was acknowledged as {id}"));
+        }
     }
     let statements = cluster.invariants.signatures.certified.clone();
     for proposal in stored.into_values() {
@@ -98,9 +128,11 @@ fn check_proposals(cluster: &mut Cluster, review: &Review<'_>) {
         };
         let clients = &cluster.invariants.clients;
         let missing = clients.first_missing(clients.acknowledged.len(), &proposal, &listed);
-        Invariant::NothingLost.require(missing.is_none() || !trusts_raft, || {
-            format!("{} is lost", missing.unwrap())
-        });
+        if trusts_raft {
+            Invariant::NothingLost.require(missing.is_none(), || {
+                format!("{} is lost", missing.unwrap())
+            });
+        }
         for ballot in &listed {
             let was_sent = clients.sent.iter().any(|(_, sent)| ballot.shows(sent));
             Invariant::OneResult.require(was_sent, || format!("no client has sent {ballot}"));
@@ -161,8 +193,8 @@ fn check_count(
     let (proposal, closed_at) = (statement.proposal.to_string(), statement.closed_at.0);
     let sent = cluster.invariants.clients.sent.iter();
     let sent = sent.filter(|(_, it)| (&it.proposal, it.round) == (&proposal, statement.round));
-    let (counted, omitted): (Vec<_>, Vec<_>) =
-        sent.partition(|(_, sent)| listed.iter().any(|it| it.shows(sent)));
+    let is_listed = |sent| listed.iter().any(|it| it.shows(sent));
+    let counted = Vec::from_iter(sent.clone().filter(|(_, sent)| is_listed(sent)));
     let count = |choice| {
         counted
             .iter()
@@ -183,7 +215,11 @@ fn check_count(
     let mut certified = cluster.invariants.signatures.certified.iter();
     let is_repeated =
         certified.any(|it| it.proposal == statement.proposal && it.round > statement.round);
-    let is_right = statement.ballots_count == u64::try_from(counted.len()).unwrap()
+    // A liar can refuse a ballot's `seq`, and so have the voter sign the same answer again.
+    let replaced = statement
+        .ballots_count
+        .checked_sub(u64::try_from(counted.len()).unwrap());
+    let is_right = replaced.is_some_and(|it| it == 0 || !cluster.invariants.liars().is_empty())
         && match statement.outcome {
             outcome if is_in_club => foreseen.is_none_or(|is_approved| {
                 outcome
@@ -211,11 +247,14 @@ fn check_count(
     Invariant::OneResult.require(is_right, || {
         format!("{statement:?} does not follow from {counted:?}")
     });
-    for (sent_at, ballot) in omitted {
+    for (sent_at, ballot) in sent {
         let is_calm = disturbances
             .iter()
             .all(|it| it.end + CALM_AFTER_MS < *sent_at || closed_at + CALM_AFTER_MS < it.start);
-        Invariant::BallotsCount.require(!is_calm || closed_at < sent_at + HELD_AFTER_MS, || {
+        if !is_calm || closed_at < sent_at + HELD_AFTER_MS {
+            continue;
+        }
+        Invariant::BallotsCount.require(is_listed(ballot), || {
             format!(
                 "{ballot} was sent {} ms before the closing",
                 closed_at - sent_at
@@ -234,7 +273,7 @@ fn is_at_founding(cluster: &Cluster, statement: &Statement) -> bool {
 /// own: a seat also commits a statement that a quorum has prepared.
 fn check_audit_logs(cluster: &mut Cluster) {
     let mut logs = Vec::new();
-    for node in cluster.running() {
+    for node in cluster.honest() {
         let export = cluster.get_stale(node, "/audit/export");
         let entries = export.map(|it| read_audit_export(it.text.as_bytes()).unwrap());
         logs.extend(entries.map(|entries| BTreeSet::from_iter(entries.iter().map(|it| it.hash))));
@@ -244,7 +283,7 @@ fn check_audit_logs(cluster: &mut Cluster) {
             .any(|log| statements.iter().all(|it| log.contains(&it.audit_hash)))
     };
     let signatures = &cluster.invariants.signatures;
-    for node in cluster.running() {
+    for node in cluster.honest() {
         let signed = signatures
             .signed_by
             .get(&node)

@@ -9,7 +9,7 @@ use crate::cluster::{AGENTS, CLIENTS, Cluster, OPERATOR};
 use crate::deletions::{Deletions, WAITING_TIME};
 use crate::faults::{Fault, Repair, once};
 use crate::founding::Appointment;
-use crate::lies::Lie;
+use crate::lies::{self, Lie};
 use crate::order::Load;
 use crate::plan::Plan;
 use crate::replacement::Replacement;
@@ -81,6 +81,13 @@ impl Run {
         if plan.lies.contains(&Lie::SetBack) {
             cluster.copy_folder(plan.suspect);
         }
+        cluster
+            .invariants
+            .learners
+            .extend(plan.voters + 1..=plan.voters + plan.witnesses);
+        if let Some(permille) = plan.unscripted {
+            lies::begin_unscripted(&mut cluster, plan.suspect, permille);
+        }
         if plan.rises {
             // Each restart upgrades a node.
             cluster.set("cluster.level_max", aegis_ledger::Level::LATEST.number());
@@ -144,6 +151,10 @@ impl Run {
             // A seat without its new key holds no ballots.
             self.disturbances.push(began_ms..self.cluster.now_ms());
         }
+        if self.plan.unscripted.is_some() && !self.cluster.invariants.trusts_raft() {
+            // A voter that lies can keep the ballots of its own clients from the seats.
+            self.disturbances.push(began_ms..self.cluster.now_ms());
+        }
         let mut review = Review {
             clients: Some(clients),
             disturbances: self.disturbances.clone(),
@@ -184,6 +195,12 @@ impl Run {
         }
         self.repair_all();
         self.cluster.note(OPERATOR, "* the faults pause");
+        if self.plan.unscripted.is_some() {
+            if self.cluster.invariants.trusts_raft() {
+                recovery::works_without(&mut self.cluster, self.plan.suspect, true);
+            }
+            return;
+        }
         let liars = self.cluster.invariants.liars().clone();
         for liar in &liars {
             recovery::catches_up(&mut self.cluster, *liar);
@@ -192,7 +209,7 @@ impl Run {
             return;
         }
         recovery::trust_right_clocks(&mut self.cluster);
-        recovery::recovers(&mut self.cluster);
+        recovery::require(&mut self.cluster, recovery::takes_writes);
         let node = self.any_node();
         let mut faults = Vec::from(Fault::OF_ONE_NODE);
         faults.retain(|fault| *fault != Fault::WrongClock || node == self.plan.suspect);
@@ -214,7 +231,8 @@ impl Run {
             .as_ref()
             .is_some_and(|it| it.has_begun() && !it.is_done());
         if let Some(node) = self.calm_node().filter(|_| !is_replacing)
-            && self.cluster.invariants.liars().is_empty()
+            && self.cluster.invariants.trusts_raft()
+            && !self.plan.lies.contains(&Lie::SetBack)
         {
             durability::check_election(&mut self.cluster, node, self.plan.voters);
             if self.plan.has_committee {
@@ -278,12 +296,7 @@ impl Run {
     fn start_clients(&mut self, duration: Duration) -> ProcessId {
         let load = Load {
             seed: self.cluster.world.random.next(),
-            endpoints: self
-                .cluster
-                .ids()
-                .into_iter()
-                .map(Cluster::endpoint)
-                .collect(),
+            endpoints: self.cluster.endpoints(),
             duration,
             idle_ms_max: self.plan.idle_ms_max,
             secret_votes: self.plan.secret_votes,

@@ -9,12 +9,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::{Duration, Instant};
 use std::{panic, thread};
 
+use aegis_simulation::invariants::Invariant;
 use aegis_simulation::plan::Plan;
 use aegis_simulation::run::Run;
 use clap::Parser;
 
 /// Many seeds are a good test only if each of these occurs. The texts are parts of lines in the trace.
-const RARE_EVENTS: [&str; 8] = [
+const RARE_EVENTS: [&str; 9] = [
     "replaced the tables",
     "a view has started",
     "the leader is treated as failed",
@@ -23,6 +24,7 @@ const RARE_EVENTS: [&str; 8] = [
     "a validator contradicted itself",
     r#""outcome":"contested""#,
     "storage failed",
+    "restore --from-nodes",
 ];
 /// With this many seeds, a rare event that never occurs is a failure.
 const SEEDS_FOR_ALL_EVENTS: u64 = 500;
@@ -38,27 +40,40 @@ struct Arguments {
     /// For how many simulated seconds faults occur
     #[arg(long, default_value_t = 120)]
     seconds: u64,
+    /// Let one node falsify its messages during the whole run
+    #[arg(long)]
+    liar: bool,
+}
+
+impl Arguments {
+    fn play(&self, seed: u64) -> Run {
+        let mut run = Run::new(if self.liar {
+            Plan::with_liar(seed)
+        } else {
+            Plan::of(seed)
+        });
+        run.play(Duration::from_secs(self.seconds));
+        run
+    }
 }
 
 /// The figures of a successful run, for the summary.
 struct Passed {
     simulated: Duration,
+    tested: BTreeMap<Invariant, u64>,
     events: Vec<&'static str>,
 }
 
 fn main() -> io::Result<ExitCode> {
     let arguments = Arguments::parse();
-    let duration = Duration::from_secs(arguments.seconds);
     match arguments.seeds {
-        Some(count) if run_many(arguments.seed, count, duration) => Ok(ExitCode::SUCCESS),
+        Some(count) if run_many(&arguments, count) => Ok(ExitCode::SUCCESS),
         Some(_) => Ok(ExitCode::FAILURE),
-        None => run_one(arguments.seed, duration).map(|()| ExitCode::SUCCESS),
+        None => print_trace(&arguments.play(arguments.seed)).map(|()| ExitCode::SUCCESS),
     }
 }
 
-fn run_one(seed: u64, duration: Duration) -> io::Result<()> {
-    let mut run = Run::new(Plan::of(seed));
-    run.play(duration);
+fn print_trace(run: &Run) -> io::Result<()> {
     match io::stdout().write_all(run.cluster.trace.text().as_bytes()) {
         // A reader such as `head` has seen enough.
         Err(error) if error.kind() == io::ErrorKind::BrokenPipe => Ok(()),
@@ -66,14 +81,14 @@ fn run_one(seed: u64, duration: Duration) -> io::Result<()> {
     }
 }
 
-fn try_seed(seed: u64, duration: Duration) -> Option<Passed> {
+fn try_seed(seed: u64, arguments: &Arguments) -> Option<Passed> {
     let began = Instant::now();
     let passed = panic::catch_unwind(|| {
-        let mut run = Run::new(Plan::of(seed));
-        run.play(duration);
+        let run = arguments.play(seed);
         let trace = run.cluster.trace.text();
         Passed {
             simulated: run.cluster.world.now(),
+            tested: Invariant::take_counts(),
             events: RARE_EVENTS
                 .into_iter()
                 .filter(|it| trace.contains(it))
@@ -85,13 +100,14 @@ fn try_seed(seed: u64, duration: Duration) -> Option<Passed> {
     passed.ok()
 }
 
-fn run_many(first: u64, count: u64, duration: Duration) -> bool {
+fn run_many(arguments: &Arguments, count: u64) -> bool {
+    let first = arguments.seed;
     let (began, next) = (Instant::now(), AtomicU64::new(first));
     let cores = thread::available_parallelism().map_or(1, usize::from);
     let work = || {
         let seeds = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
         let seeds = seeds.take_while(|seed| *seed < first + count);
-        Vec::from_iter(seeds.map(|seed| (seed, try_seed(seed, duration))))
+        Vec::from_iter(seeds.map(|seed| (seed, try_seed(seed, arguments))))
     };
     let results: BTreeMap<_, _> = thread::scope(|scope| {
         let workers = Vec::from_iter((0..cores).map(|_| scope.spawn(work)));
@@ -116,6 +132,15 @@ fn run_many(first: u64, count: u64, duration: Duration) -> bool {
         println!("{runs:>6} runs with: {event}");
         has_all_events &= runs > 0;
     }
+    let mut tested = BTreeMap::<_, (u64, u64)>::new();
+    for (invariant, count) in results.values().flatten().flat_map(|it| &it.tested) {
+        let (runs, tests) = tested.entry(invariant).or_default();
+        (*runs, *tests) = (*runs + 1, *tests + count);
+    }
+    for (invariant, (runs, tests)) in &tested {
+        println!("{runs:>6} runs with {tests} tests of {invariant}");
+    }
+    has_all_events &= tested.len() == Invariant::COUNT;
     let failed = Vec::from_iter(
         results
             .iter()
@@ -123,5 +148,5 @@ fn run_many(first: u64, count: u64, duration: Duration) -> bool {
             .map(|(seed, _)| seed),
     );
     println!("failed seeds: {failed:?}");
-    failed.is_empty() && (has_all_events || count < SEEDS_FOR_ALL_EVENTS)
+    failed.is_empty() && (has_all_events || arguments.liar || count < SEEDS_FOR_ALL_EVENTS)
 }

@@ -170,6 +170,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         Table::Looks => of::<LookRecord>(key, value),
         Table::Logos => of::<LogoRecord>(key, value),
         Table::HostNames => of::<HostSpace>(key, value),
+        Table::Learners => of::<aegis_ledger::LearnerRecord>(key, value),
         Table::CleanedNodes => of::<CleanedNodeRecord>(key, value),
         Table::JointKeys => of::<JointKeyRecord>(key, value),
         Table::KeyQueue => of::<KeyQueueRecord>(key, value),

@@ -323,7 +323,7 @@ async fn a_seat_that_finds_another_ledger_later_stays_silent() {
         assert!(cluster.status(4).await.unwrap()["committee"]["view"].is_null());
         let remedy = finding(&cluster, "history_forked").await["remedy"].to_string();
         assert!(
-            remedy.contains("keep the history of node-1, node-2, node-3")
+            remedy.contains("the other nodes can go on")
                 && remedy.contains("cluster replace 4 --with 5"),
             "{remedy}"
         );

@@ -53,7 +53,7 @@ pasted_by! {
     a_founding_over_a_working_committee_raises_an_alarm: RemoveFile;
     the_level_is_released_and_raised: ReleaseLevel, RaiseLevel;
     wrong_clocks_are_corrected: Status, CorrectTime;
-    a_forked_history_is_restored_with_its_certificate: SaveOwnState, RestoreOwnState;
+    a_forked_history_is_restored_with_its_certificate: RestoreFromNodes;
     a_halted_vote_is_counted_and_repeated: ListHalted, Resume;
     a_club_without_deciders_names_them: NameDeciders;
     ten_years_of_neglect_are_repaired: Autopilot, Renew, CommitteeStatus, SaveSnapshot;
@@ -475,27 +475,9 @@ async fn a_forked_history_is_restored_with_its_certificate(shell: &mut Shell) {
         mut cluster,
         certificate: first,
     } = fork;
-    let forked = advised(&cluster, "keep the history of node-2, node-4").await;
-    assert!(
-        !forked["remedy"].as_str().unwrap().contains("Warning"),
-        "{forked}"
-    );
-    let digests = [2, 4].map(|id| {
-        let endpoint = &cluster.root(id);
-        let saved = shell.paste(
-            &cluster,
-            &forked,
-            RemedyCommand::SaveOwnState { id, endpoint },
-        );
-        line_with(&saved, "digest").to_owned()
-    });
-    assert_eq!(digests[0], digests[1]);
+    let forked = advised(&cluster, "--from-nodes").await;
     cluster.kill_all();
-    shell.paste(
-        &cluster,
-        &forked,
-        RemedyCommand::RestoreOwnState { from: 2 },
-    );
+    shell.paste(&cluster, &forked, RemedyCommand::RestoreFromNodes);
     cluster.start_all();
     cluster.ready().await;
     is_gone(&cluster, "history_forked").await;

@@ -4,6 +4,7 @@ use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
+use aegis_answers::cluster::NodeSettings;
 use aegis_api::*;
 use aegis_crypto::{Digest, SeatNo, Signatures};
 use aegis_drafting::{CallFailure, DraftCluster, Drafting};
@@ -247,8 +248,21 @@ impl Backend for TestNode {
         &self.genesis
     }
 
-    fn submit(&self, entry: Entry) -> BoxFuture<'_, Result<Answer, SubmitError>> {
+    fn submit(
+        &self,
+        entry: Entry,
+        credential: Credential,
+    ) -> BoxFuture<'_, Result<Answer, SubmitError>> {
         Box::pin(async move {
+            // So every test of the API shows that a leader accepts what a follower has accepted.
+            let leader = CallerCheck::new(
+                Arc::new(self.genesis.clone()),
+                Digest::of(super::world::ADMIN),
+                Signatures::default(),
+            );
+            let is_proven = matches!(entry.command, Command::Cast(_))
+                || leader.proves(&self.tables(), &entry, &credential);
+            assert!(is_proven, "{entry:?}");
             self.submitted.fetch_add(1, Ordering::SeqCst);
             let bytes = u64::try_from(entry.clone().encode().len()).unwrap();
             self.last_bytes.store(bytes, Ordering::SeqCst);
@@ -271,7 +285,7 @@ impl Backend for TestNode {
     }
 
     fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>> {
-        self.submit(Entry::casting(ballots).0)
+        self.submit(Entry::casting(ballots).0, Credential::default())
     }
 
     fn needs_hints(&self) -> bool {
@@ -379,8 +393,19 @@ impl Backend for TestNode {
         }
     }
 
-    fn authorities(&self) -> BoxFuture<'_, Vec<aegis_crypto::Digest>> {
-        Box::pin(std::future::ready(Vec::new()))
+    fn settings(
+        &self,
+        member: Option<NodeNumber>,
+    ) -> BoxFuture<'_, Result<NodeSettings, ChangeError>> {
+        Box::pin(std::future::ready(Ok(NodeSettings {
+            cluster_id: self.genesis.cluster_id(),
+            incarnation: 0,
+            restores: 0,
+            node_id: member.unwrap_or(NodeNumber(1)),
+            settings: Default::default(),
+            admin_token_check: 0,
+            authorities: Vec::new(),
+        })))
     }
 
     fn seat(&self) -> Option<SeatStanding> {
@@ -401,6 +426,7 @@ impl Backend for TestNode {
 
     fn transfer_leader(
         &self,
+        _: Credential,
         to: NodeNumber,
         deadline: Duration,
     ) -> BoxFuture<'_, Result<Leadership, ChangeError>> {
@@ -413,7 +439,12 @@ impl Backend for TestNode {
         })
     }
 
-    fn add_learner(&self, learner: NewLearner) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn add_learner(
+        &self,
+        _: Credential,
+        learner: NewLearner,
+        _: Option<bool>,
+    ) -> BoxFuture<'_, Result<(), ChangeError>> {
         Box::pin(async move {
             self.order(format!(
                 "learner {} {} {} {}",
@@ -422,16 +453,17 @@ impl Backend for TestNode {
         })
     }
 
-    fn promote(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn promote(&self, _: Credential, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
         Box::pin(async move { self.order(format!("promote {node}")) })
     }
 
-    fn remove(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn remove(&self, _: Credential, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
         Box::pin(async move { self.order(format!("remove {node}")) })
     }
 
     fn relocate(
         &self,
+        _: Credential,
         node: NodeNumber,
         addresses: NodeAddresses,
     ) -> BoxFuture<'_, Result<(), ChangeError>> {
@@ -454,15 +486,24 @@ impl Backend for TestNode {
         Vec::new()
     }
 
-    fn trust(&self, node: NodeNumber) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn trust(
+        &self,
+        _: Credential,
+        node: NodeNumber,
+        _: Option<NodeNumber>,
+    ) -> BoxFuture<'_, Result<(), ChangeError>> {
         Box::pin(async move { self.order(format!("trust {node}")) })
     }
 
-    fn hold_level(&self, holds: bool) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn hold_level(&self, _: Credential, holds: bool) -> BoxFuture<'_, Result<(), ChangeError>> {
         Box::pin(async move { self.order(format!("hold level {holds}")) })
     }
 
-    fn raise_level(&self, without: Vec<NodeNumber>) -> BoxFuture<'_, Result<(), ChangeError>> {
+    fn raise_level(
+        &self,
+        _: Credential,
+        without: Vec<NodeNumber>,
+    ) -> BoxFuture<'_, Result<(), ChangeError>> {
         Box::pin(async move { self.order(format!("raise level without {without:?}")) })
     }
 

@@ -6,9 +6,10 @@ use aegis_answers::RemedyCommand;
 use aegis_answers::cluster::Member;
 use aegis_answers::committee::CommitteeOverview;
 use aegis_answers::node::{ClusterStatus, NodeReading};
-use aegis_client::readings::{NodeReport, first_status, read_nodes};
+use aegis_client::readings::{NodeReport, PATIENCE, first_status, read_nodes};
 use aegis_client::{Answer, Client, ClientError};
-use aegis_explain::{ApiFault, Diagnosis, Examination, OwnStatus, diagnose_fork};
+use aegis_explain::{ApiFault, Diagnosis, Examination, diagnose_liar};
+use futures::future::join_all;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -24,12 +25,13 @@ pub(super) struct Survey {
     visits: Vec<NodeVisit>,
     /// What the nodes have reported to the first endpoint that knows the leader.
     relayed: Vec<NodeReading>,
+    /// The endpoints that are no members.
+    outsiders: Vec<NodeReading>,
 }
 
 /// What a member has answered this machine.
 struct NodeVisit {
     member: Member,
-    endpoint: String,
     /// Whether the member's address is among the endpoints. Other members may be behind a load balancer.
     is_named: bool,
     report: Result<NodeReport, ApiFault>,
@@ -38,19 +40,23 @@ struct NodeVisit {
 impl Survey {
     pub(super) async fn take(client: &Client) -> Result<Self, Failure> {
         let (client, first) = any_status(client).await?;
-        let (reports, relayed) =
-            tokio::join!(read_nodes(&client, &first.members), relayed(&client));
+        let (reports, relayed, outsiders) = tokio::join!(
+            read_nodes(&client, &first.members),
+            relayed(&client),
+            outsiders(&client, &first)
+        );
         let visits = first.members.iter().zip(reports).map(|(member, report)| {
             let endpoint = client.endpoint_of(&member.api_address);
             NodeVisit {
                 member: member.clone(),
-                is_named: client.endpoints().any(|named| named == endpoint),
-                report: checked(report, member, &first),
-                endpoint,
+                is_named: client.has_endpoint(&endpoint),
+                report: checked(report, member, &first, client.has_endpoint(&endpoint)),
             }
         });
         let visits: Vec<_> = visits.collect();
-        let reports = visits.iter().filter_map(|visit| visit.report.as_ref().ok());
+        // A node without a vote must not speak for the cluster.
+        let voters = visits.iter().filter(|visit| visit.member.votes());
+        let reports = voters.filter_map(|visit| visit.report.as_ref().ok());
         let status = best_status(&first, reports.map(|report| &report.status));
         let committee = match first.committee {
             Some(_) => Some(client.reading_stale().committee().await?.value),
@@ -61,21 +67,11 @@ impl Survey {
             committee,
             visits,
             relayed,
+            outsiders,
         })
     }
 
     pub(super) fn diagnose(&self, shell: &OperatorShell) -> Diagnosis {
-        let answers = self.visits.iter().filter_map(|visit| {
-            Some(OwnStatus {
-                endpoint: &visit.endpoint,
-                status: &visit.report.as_ref().ok()?.status,
-            })
-        });
-        if let Some(diagnosis) =
-            diagnose_fork(&answers.collect::<Vec<_>>(), shell.unused_id(&self.status))
-        {
-            return diagnosis;
-        }
         let (mut nodes, mut api_faults) = (Vec::new(), BTreeMap::new());
         for visit in &self.visits {
             let id = visit.member.id.0;
@@ -107,7 +103,13 @@ impl Survey {
             unused_id: shell.unused_id(&self.status),
             now: Timestamp::now(),
         };
-        examination.diagnose()
+        diagnose_liar(&examination, &self.outsiders).unwrap_or_else(|| examination.diagnose())
+    }
+
+    /// Returns the endpoints that have no vote.
+    pub(super) fn named_learners(&self) -> impl Iterator<Item = &Member> {
+        let named = self.visits.iter().filter(|it| it.is_named);
+        named.map(|it| &it.member).filter(|member| !member.votes())
     }
 
     /// Returns all answers, for a bundle.
@@ -141,6 +143,30 @@ async fn any_status(client: &Client) -> Result<(Client, Answer<ClusterStatus>), 
     })
 }
 
+async fn outsiders(client: &Client, cluster: &ClusterStatus) -> Vec<NodeReading> {
+    let members = Vec::from_iter(
+        cluster
+            .members
+            .iter()
+            .map(|it| client.endpoint_of(&it.api_address)),
+    );
+    let others = client
+        .endpoints()
+        .filter(|endpoint| members.iter().all(|it| it != endpoint));
+    let statuses =
+        join_all(others.map(|endpoint| async { client.only(endpoint, PATIENCE)?.status().await }))
+            .await;
+    // An endpoint that is no member need not answer.
+    let statuses = statuses.into_iter().flatten();
+    statuses
+        .filter(|it| {
+            (it.cluster_id, it.incarnation) == (cluster.cluster_id, cluster.incarnation)
+                && cluster.member(it.node_id).is_none()
+        })
+        .map(|it| it.reading())
+        .collect()
+}
+
 async fn relayed(client: &Client) -> Vec<NodeReading> {
     // An older node does not have this route. The diagnosis then has to do without these readings.
     let readings = client.readings().await;
@@ -154,9 +180,13 @@ fn checked(
     report: Result<NodeReport, ClientError>,
     member: &Member,
     cluster: &ClusterStatus,
+    is_named: bool,
 ) -> Result<NodeReport, ApiFault> {
     let report = report.map_err(|error| match error.refusal() {
-        TOKEN_REFUSED => ApiFault::TokenRefused,
+        TOKEN_REFUSED if is_named => ApiFault::TokenRefused,
+        TOKEN_REFUSED => {
+            ApiFault::Unreachable("it needs a token, which only endpoints get".to_owned())
+        }
         _ => ApiFault::Unreachable(error.to_string()),
     })?;
     let found = &report.status;

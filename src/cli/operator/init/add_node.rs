@@ -207,6 +207,7 @@ fn join(
             name: node.name(),
             peer_address,
             api_address,
+            standby: Some(node.is_standby()),
         };
         return block_on(cluster::run(context, &add));
     };

@@ -36,7 +36,7 @@ pub(super) async fn explain(
             "the cluster has put off the next change for {seconds} s: a node does not answer, lags, or is being changed"
         ));
     };
-    let node = client.only(&client.endpoint_of(&member.api_address), PATIENCE)?;
+    let node = client.reported(&client.endpoint_of(&member.api_address), PATIENCE)?;
     let own = node.status().await.map(|answer| answer.value);
     if lag.is_none() {
         let reason = match own {
@@ -49,11 +49,24 @@ pub(super) async fn explain(
             "node {new} has not answered the leader for {seconds} s: {reason}"
         ));
     }
-    let alarms = own.iter().flat_map(|own| &own.alarms);
+    // An older node does not have this route. Only its own alarms are known then.
+    let readings = client
+        .readings()
+        .await
+        .map(|it| it.value.nodes)
+        .unwrap_or_default();
+    let of = |id: Option<NodeNumber>| {
+        readings
+            .iter()
+            .filter(move |it| Some(NodeNumber(it.id)) == id)
+            .flat_map(|it| &it.alarms)
+    };
+    let alarms = own.iter().flat_map(|own| &own.alarms).chain(of(Some(new)));
     let mut alarms = alarms.filter(|alarm| is_blocking(&alarm.code));
     let of_leader = cluster
         .alarms
         .iter()
+        .chain(of(cluster.leader))
         .find(|it| it.code == "snapshot_not_written");
     match alarms.next().or(of_leader) {
         Some(alarm) => fail(format!("node {new} cannot catch up: {}", alarm.detail)),

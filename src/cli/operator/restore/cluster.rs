@@ -5,8 +5,8 @@ use std::slice;
 
 use aegis_answers::RemedyCommand;
 use aegis_crypto::{Jwk, SeatCount};
-use aegis_ledger::Genesis;
-use aegis_node::folder::{ClusterFolder, NodePlan, SeatKey, StoreFolder};
+use aegis_ledger::{Genesis, LearnerRecord};
+use aegis_node::folder::{ClusterFolder, NodeJob, NodePlan, SeatKey, StoreFolder};
 use aegis_node::offline::{RestorePlan, SavedMember};
 use serde::Serialize;
 use serde_json::json;
@@ -87,6 +87,19 @@ pub(super) fn run(
             "the nodes are on other machines; nothing was changed",
         )
         .advise("reach them with --through, or create all nodes here with a --host for each"));
+    }
+    // A new node may have the number of another old one.
+    for place in successors
+        .places
+        .iter()
+        .filter(|it| !it.is_kept && it.role != NodeJob::Voter)
+    {
+        sources.roles.push((
+            place.id,
+            LearnerRecord {
+                is_standby: place.role == NodeJob::Standby,
+            },
+        ));
     }
     let plan = sources.plan(
         &mut context.console,

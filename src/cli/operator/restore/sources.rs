@@ -6,7 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use aegis_files::secret;
-use aegis_ledger::{Genesis, Level};
+use aegis_ledger::{Genesis, LearnerRecord, Level};
 use aegis_node::folder::ClusterFolder;
 use aegis_node::offline::{
     NewerSource, RestoreInput, RestorePlan, RestoredFiles, SavedMember, SnapshotSummary,
@@ -48,7 +48,9 @@ pub(super) struct RestoreSources {
     pub(super) later: Vec<SnapshotSummary>,
     /// The highest level that all nodes accept.
     pub(super) level_max: Level,
+    pub(super) roles: Vec<(u64, LearnerRecord)>,
     newer: Vec<NewerSource>,
+    doubted: Vec<(String, PathBuf)>,
     drafts: Option<PathBuf>,
     lists: BTreeSet<PathBuf>,
 }
@@ -76,6 +78,8 @@ impl RestoreSources {
             later: Vec::new(),
             level_max: Level::LATEST,
             newer: Vec::new(),
+            doubted: Vec::new(),
+            roles: Vec::new(),
             drafts: args.drafts.clone().or(beside),
             lists: backup
                 .lists()
@@ -200,6 +204,10 @@ impl RestoreSources {
         }
     }
 
+    pub(super) fn add_doubted(&mut self, data: OpenedBackup) {
+        self.doubted.push((data.name, data.snapshot));
+    }
+
     pub(super) fn files(&self) -> RestoredFiles<'_> {
         RestoredFiles {
             snapshot: &self.backup.snapshot,
@@ -227,6 +235,8 @@ impl RestoreSources {
             members,
             known: self.level_max,
             newer: &self.newer,
+            doubted: &self.doubted,
+            roles: &self.roles,
             lists: &Vec::from_iter(self.lists.iter().cloned()),
             administrator: administrator.as_ref(),
             restores,

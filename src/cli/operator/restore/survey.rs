@@ -28,6 +28,7 @@ pub(super) fn survey(
     let (through, register) = (args.own.through.as_deref(), folder.register()?);
     let members = match args.new.hosts.is_empty() {
         true => last_members(args, folder, sources)?,
+        false if args.from_nodes => sources.members.clone(),
         false => sources.backup.summary.members.clone(),
     };
     let is_same = |id, address: &str| {
@@ -75,7 +76,7 @@ pub(super) fn survey(
         .map(|it| it.id)
         .chain(register.nodes.into_keys());
     successors.keep_present(&states, &members, known.max().unwrap_or(0))?;
-    if !args.sources.only_backup {
+    if args.believes_nodes() {
         fetch_all(&mut context.console, sources, &sites, &states);
     }
     let reports = sites.iter().zip(states).filter_map(|(site, state)| {
@@ -231,7 +232,7 @@ fn last_members(
         (&it.members, it.index)
     });
     let mut reports = BTreeMap::<_, usize>::new();
-    for member in members.iter().filter(|_| !args.sources.only_backup) {
+    for member in members.iter().filter(|_| args.believes_nodes()) {
         let (host, _) = split_address(&member.api_address).unwrap_or_default();
         // A machine that does not answer may have been replaced. Otherwise it is asked again.
         let state = NodeSite::of(args.own.through.as_deref(), folder, member.id, host)?

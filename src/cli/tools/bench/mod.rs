@@ -194,9 +194,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &BenchArgs) -> Result<(
             return Err(Failure::say(Exit::Failed, "nothing was measured"));
         }
     }
-    let client = match args.command {
-        Some(_) => anyone.only(&leader_of(&anyone).await?, PATIENCE)?,
-        None => anyone,
+    let leader = leader_of(&anyone).await?;
+    let client = match args.command.is_some() && anyone.has_endpoint(&leader) {
+        true => anyone.only(&leader, PATIENCE)?,
+        false => anyone,
     };
     let count = match &args.command {
         Some(BenchCommand::Decisions(args)) => args.agents.iter().copied().max().unwrap_or(1),

@@ -171,7 +171,14 @@ impl Nodes {
     ) -> Vec<(String, Finding)> {
         let asked = self.endpoints.iter().map(|(name, endpoint)| async move {
             let finding = on_node(client, endpoint, proposal, voter).await;
-            let silent = |error: ClientError| Finding::Silent(error.to_string());
+            let silent = |error: ClientError| {
+                Finding::Silent(match error.refusal() {
+                    Some(_) if !client.has_endpoint(endpoint) => {
+                        format!("it got no token; to send one, add {endpoint} to --endpoint")
+                    }
+                    _ => error.to_string(),
+                })
+            };
             (name.clone(), finding.unwrap_or_else(silent))
         });
         join_all(asked).await
@@ -184,7 +191,7 @@ async fn on_node(
     proposal: ProposalNo,
     voter: &AgentId,
 ) -> Result<Finding, ClientError> {
-    let node = client.only(endpoint, TIMEOUT)?.reading_stale();
+    let node = client.reported(endpoint, TIMEOUT)?.reading_stale();
     let last = node.votes_of(voter, Some(proposal)).await?.pop();
     let last = last.and_then(|vote| Some((vote.round, vote.encrypted?)));
     Ok(finding(last, &node.proposal(proposal).await?.value))

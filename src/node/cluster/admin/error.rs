@@ -40,6 +40,17 @@ pub(super) enum AdminError {
     KeptBack(Vec<KeptBack>),
     /// The disk of this node is nearly full, so it cannot become the leader.
     LacksSpace(u64),
+    /// Known from level 8 on.
+    Unauthorized,
+}
+
+impl From<ChangeError> for AdminError {
+    fn from(error: ChangeError) -> Self {
+        match error {
+            ChangeError::Unreachable { node } => Self::Unreachable(node.0),
+            error => Self::Failed(error.to_string()),
+        }
+    }
 }
 
 impl From<TransferError> for AdminError {
@@ -129,6 +140,7 @@ impl From<AdminError> for ChangeError {
             AdminError::Unreachable(id) => Self::Unreachable {
                 node: NodeNumber(id),
             },
+            AdminError::Unauthorized => Self::Unauthorized,
             AdminError::InProgress => Self::InProgress,
             AdminError::Invalid(reason) => Self::Invalid { reason },
             AdminError::TimedOut { after_ms } => Self::TimedOut {

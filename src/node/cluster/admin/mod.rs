@@ -10,8 +10,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use aegis_answers::cluster::NodeNumber;
-use aegis_api::ChangeError;
-use aegis_ledger::codec;
+use aegis_api::{ChangeError, ClusterOperator, Credential};
+use aegis_ledger::{LearnerRecord, MemberChange, codec};
 use aegis_peers::{NodeId, Peer, PeerError, PeerRefusal, Peers, RefusalCode};
 use aegis_raft::RaftNode;
 use bytes::Bytes;
@@ -23,6 +23,7 @@ use self::protocol::{AdminRequest, AdminResponse, CHANGE_DEADLINE, encode};
 use super::autopilot::Autopilot;
 use super::level::Levels;
 use super::reports::PeerReports;
+use crate::admission::AdmissionControl;
 use crate::observe::targets;
 
 /// Extra time, beyond a command's own deadline, before the forwarding node gives up.
@@ -32,6 +33,7 @@ const FORWARD_SLACK: Duration = Duration::from_secs(2);
 pub(crate) struct Admin {
     pub(super) raft: Arc<RaftNode>,
     pub(super) peers: Peers,
+    pub(super) admission: Arc<AdmissionControl>,
     pub(super) reports: Arc<PeerReports>,
     pub(super) levels: Arc<Levels>,
     pub(super) autopilot: Arc<Autopilot>,
@@ -39,7 +41,11 @@ pub(crate) struct Admin {
 
 impl Admin {
     /// Carries out a command if this node leads; otherwise forwards it to the leader.
-    pub(crate) async fn submit(&self, command: AdminCommand) -> Result<AdminOutcome, ChangeError> {
+    pub(crate) async fn submit(
+        &self,
+        token: Credential,
+        command: AdminCommand,
+    ) -> Result<AdminOutcome, ChangeError> {
         let no_leader = ChangeError::NoLeader {
             retry_after: Duration::from_secs(1),
         };
@@ -48,9 +54,12 @@ impl Admin {
             return Err(no_leader);
         };
         if leader == raft.id() {
-            return self.carry_out(command).await.map_err(Into::into);
+            return self
+                .carry_out(Some(&token), command)
+                .await
+                .map_err(Into::into);
         }
-        match self.forward(leader, command.clone()).await {
+        match self.forward(leader, &token, command.clone()).await {
             // The command may close the connection to the leader before the leader can answer.
             Err(ChangeError::Failed { .. }) if command.changes(leader) => {
                 self.wait_until_visible(&command).await
@@ -78,10 +87,17 @@ impl Admin {
     async fn forward(
         &self,
         leader: NodeId,
+        token: &str,
         command: AdminCommand,
     ) -> Result<Result<AdminOutcome, AdminError>, ChangeError> {
         let deadline = command.deadline().saturating_add(FORWARD_SLACK);
-        let request = encode(&AdminRequest::V1(command));
+        let shows_token = !command.only_reads()
+            && self.admission.level().doubts_members()
+            && self.reports.votes(leader);
+        let request = encode(&match shows_token {
+            true => AdminRequest::V2(command, token),
+            false => AdminRequest::V1(command),
+        });
         let response = self
             .peers
             .call(leader, ADMIN_COMMAND, request, deadline)
@@ -110,16 +126,55 @@ impl Admin {
         from: Peer,
         body: Bytes,
     ) -> Result<Bytes, PeerRefusal> {
-        let AdminRequest::V1(command) = codec::decode(&body, "command")
-            .map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
+        let request = postcard::from_bytes(&body);
+        let (command, token) =
+            match request.map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))? {
+                AdminRequest::V1(command) => (command, None),
+                AdminRequest::V2(command, token) => (command, Some(token)),
+            };
         tracing::info!(
             target: targets::ADMIN, from = from.node_id.get(), order = ?command,
             "command from a peer"
         );
-        Ok(encode(&AdminResponse::V1(self.carry_out(command).await)))
+        Ok(encode(&AdminResponse::V1(
+            self.carry_out(token, command).await,
+        )))
     }
 
-    async fn carry_out(&self, command: AdminCommand) -> Result<AdminOutcome, AdminError> {
+    async fn caller(
+        &self,
+        token: Option<&str>,
+        command: &AdminCommand,
+    ) -> Result<ClusterOperator, AdminError> {
+        if command.only_reads() {
+            return Ok(ClusterOperator::SYSTEM);
+        }
+        if let Some(operator) = token.and_then(|it| self.admission.operator(it)) {
+            return Ok(operator);
+        }
+        // A new leader may not have applied the token or the level yet.
+        self.raft
+            .read_barrier()
+            .await
+            .map_err(|_| AdminError::NotLeader)?;
+        match token {
+            Some(token) => self
+                .admission
+                .operator(token)
+                .ok_or(AdminError::Unauthorized),
+            // An honest sender has yet to learn of the level, or of this node's promotion. Its caller tries again.
+            None if self.admission.level().doubts_members() || self.levels.is_being_founded() => {
+                Err(AdminError::NotLeader)
+            }
+            None => Ok(ClusterOperator::SYSTEM),
+        }
+    }
+
+    async fn carry_out(
+        &self,
+        token: Option<&str>,
+        command: AdminCommand,
+    ) -> Result<AdminOutcome, AdminError> {
         let Self {
             raft,
             reports,
@@ -129,6 +184,8 @@ impl Admin {
         } = self;
         let deadline = command.deadline();
         let change = async {
+            let by = self.caller(token, &command).await?;
+            let record = |id, change| reports.records.entry(&by, NodeId::new(id)?, change);
             match command {
                 AdminCommand::Transfer { to, .. } => {
                     // The last regular answer may be from before the disk became full.
@@ -144,15 +201,40 @@ impl Admin {
                     })
                 }
                 AdminCommand::AddLearner { id, node } => {
-                    raft.add_learner(node_id(id)?, node).await?;
+                    raft.add_learner(
+                        node_id(id)?,
+                        node,
+                        record(id, MemberChange::Add { role: None }),
+                    )
+                    .await?;
+                    Ok(AdminOutcome::Changed)
+                }
+                AdminCommand::Hold { holds } => {
+                    reports.hold(holds).await?;
+                    Ok(AdminOutcome::Changed)
+                }
+                AdminCommand::Trust { id, member } => {
+                    reports.trust(node_id(id)?, node_id(member)?).await?;
+                    Ok(AdminOutcome::Changed)
+                }
+                AdminCommand::AddWithRole {
+                    id,
+                    node,
+                    is_standby,
+                } => {
+                    let role = Some(LearnerRecord { is_standby });
+                    raft.add_learner(node_id(id)?, node, record(id, MemberChange::Add { role }))
+                        .await?;
                     Ok(AdminOutcome::Changed)
                 }
                 AdminCommand::Promote { id } => {
-                    raft.promote(node_id(id)?).await?;
+                    raft.promote(node_id(id)?, record(id, MemberChange::Promote))
+                        .await?;
                     Ok(AdminOutcome::Changed)
                 }
                 AdminCommand::Remove { id } => {
-                    raft.remove(node_id(id)?).await?;
+                    raft.remove(node_id(id)?, record(id, MemberChange::Remove))
+                        .await?;
                     Ok(AdminOutcome::Changed)
                 }
                 AdminCommand::Autopilot => {
@@ -170,7 +252,12 @@ impl Admin {
                     peer_addr,
                     api_addr,
                 } => {
-                    raft.relocate(node_id(id)?, peer_addr, api_addr).await?;
+                    let change = MemberChange::Move {
+                        peer_address: peer_addr.clone(),
+                        api_address: api_addr.clone(),
+                    };
+                    raft.relocate(node_id(id)?, peer_addr, api_addr, record(id, change))
+                        .await?;
                     Ok(AdminOutcome::Changed)
                 }
             }

@@ -49,9 +49,28 @@ pub(crate) enum AdminCommand {
     },
     /// Describe which dead voting nodes the leader would replace.
     Autopilot,
+    /// Known from level 8 on, like the following commands.
+    AddWithRole {
+        id: u64,
+        node: MemberAddresses,
+        is_standby: bool,
+    },
+    /// Tell all members to hold the level, or to release it.
+    Hold {
+        holds: bool,
+    },
+    /// Tell a member to accept a node as leader again.
+    Trust {
+        id: u64,
+        member: u64,
+    },
 }
 
 impl AdminCommand {
+    pub(super) const fn only_reads(&self) -> bool {
+        matches!(self, Self::Members | Self::Autopilot)
+    }
+
     /// Whether this command removes the node or changes its address.
     pub(super) fn changes(&self, node: aegis_peers::NodeId) -> bool {
         matches!(self, Self::Remove { id } | Self::Relocate { id, .. } if *id == node.get())
@@ -78,6 +97,9 @@ impl AdminCommand {
             Self::Transfer { deadline_ms, .. } => Duration::from_millis(*deadline_ms),
             Self::Members | Self::Autopilot => Duration::from_secs(1),
             Self::AddLearner { .. }
+            | Self::AddWithRole { .. }
+            | Self::Hold { .. }
+            | Self::Trust { .. }
             | Self::Promote { .. }
             | Self::Remove { .. }
             | Self::RaiseLevel { .. }
@@ -100,8 +122,10 @@ pub(crate) enum AdminOutcome {
 }
 
 #[derive(Serialize, Deserialize)]
-pub(super) enum AdminRequest {
+pub(super) enum AdminRequest<'a> {
     V1(AdminCommand),
+    /// With the caller's token. Known from level 8 on.
+    V2(AdminCommand, &'a str),
 }
 
 #[derive(Serialize, Deserialize)]

@@ -11,7 +11,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
 use aegis_answers::cluster::{AutopilotStatus, NodeNumber, SilentVoter, Standby};
-use aegis_config::AutopilotConfig;
+use aegis_api::ClusterOperator;
+use aegis_config::{AutopilotConfig, Config};
+use aegis_ledger::{LearnerRecord, MemberChange};
 use aegis_peers::NodeId;
 use aegis_raft::{RaftMember, RaftMemberRole, RaftMemberState, RaftNode};
 use tokio::time::{MissedTickBehavior, interval};
@@ -30,21 +32,20 @@ pub(crate) struct Autopilot {
     config: AutopilotConfig,
     /// The most log entries that a standby may lack.
     lag_max: u64,
+    /// The founding witnesses.
+    witnesses: Vec<u64>,
     seen: Mutex<Observations>,
 }
 
 impl Autopilot {
-    pub(crate) fn new(
-        raft: Arc<RaftNode>,
-        reports: Arc<PeerReports>,
-        config: AutopilotConfig,
-        lag_max: u64,
-    ) -> Self {
+    pub(crate) fn new(raft: Arc<RaftNode>, reports: Arc<PeerReports>, config: &Config) -> Self {
+        let witnesses = config.cluster.members.iter().filter(|it| it.witness);
         Self {
             raft,
             reports,
-            config,
-            lag_max,
+            config: config.autopilot.clone(),
+            lag_max: config.raft.promote_lag_max,
+            witnesses: witnesses.map(|it| it.id).collect(),
             seen: Mutex::default(),
         }
     }
@@ -70,6 +71,7 @@ impl Autopilot {
                 self.raft.leads(true).await;
                 continue;
             }
+            self.record_roles().await;
             self.observe();
             let now = Instant::now();
             steps.update(&self.seen(), &self.config, now);
@@ -80,9 +82,37 @@ impl Autopilot {
         }
     }
 
+    /// A learner that has joined below level 8, or without a role, keeps the one that it reports first.
+    async fn record_roles(&self) {
+        let (records, members) = (&self.reports.records, self.raft.members().into_iter());
+        for RaftMember { id, .. } in
+            members.filter(|it| it.role == RaftMemberRole::Learner && records.role(it.id).is_none())
+        {
+            let (report, is_witness) = (
+                self.reports.standby_report(id),
+                self.witnesses.contains(&id.get()),
+            );
+            let role = LearnerRecord {
+                is_standby: report.is_standby && !is_witness,
+            };
+            if (is_witness || report.replaces.is_some())
+                && let Some(entry) =
+                    records.entry(&ClusterOperator::SYSTEM, id, MemberChange::KeepRole(role))
+                && let Err(error) = self.raft.submit(entry).await
+            {
+                tracing::warn!(target: targets::AUTOPILOT, node = id.get(), %error, "autopilot: cannot record the role of a node; will retry");
+            }
+        }
+    }
+
     async fn replace(&self, dead: NodeId, standby: NodeId) {
         let (node, by) = (dead.get(), standby.get());
-        match self.raft.replace_voter(dead, standby).await {
+        let record = self.reports.records.entry(
+            &ClusterOperator::SYSTEM,
+            dead,
+            MemberChange::Replace { by },
+        );
+        match self.raft.replace_voter(dead, standby, record).await {
             Ok(()) => tracing::warn!(
                 target: targets::AUTOPILOT, node, by,
                 "autopilot: the standby votes now"
@@ -113,7 +143,7 @@ impl Autopilot {
                 member.state,
                 RaftMemberState::Leading | RaftMemberState::Following
             ),
-            is_standby: report.is_standby,
+            is_standby: self.reports.is_standby(member.id),
             is_current: lag <= self.lag_max && !self.reports.lacks_space(member.id),
             zone: report.zone,
         }

@@ -24,6 +24,8 @@ use futures::future::join_all;
 
 pub(crate) use self::protocol::{LEVEL, LevelReport};
 use self::protocol::{LevelReply, Question, QuestionKind, StandbyReport, encode};
+use super::member_records::MemberRecords;
+use crate::admission::AdmissionControl;
 use crate::observe::contacts::Contacts;
 use crate::observe::targets;
 
@@ -32,6 +34,8 @@ const HOLD_FLAG: &str = "level-held";
 /// The flag that is set on a node that has voted in Raft.
 const VOTED_FLAG: &str = "has-voted";
 const ANSWER_TIMEOUT: Duration = Duration::from_secs(1);
+/// A member writes an order to its disk before it answers.
+const ORDER_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// A member's last answer (`None` if it did not answer), and the time since which the answer about the level has been
 /// the same.
@@ -54,6 +58,8 @@ pub(crate) struct PeerReports {
     store: Store,
     /// The node's committee seat, if it has one.
     seat: Option<SeatHandle>,
+    admission: Arc<AdmissionControl>,
+    pub(super) records: MemberRecords,
     /// The highest level that this node supports.
     known: Level,
     autopilot: AutopilotConfig,
@@ -70,12 +76,15 @@ impl PeerReports {
         peers: Peers,
         store: Store,
         seat: Option<SeatHandle>,
+        admission: Arc<AdmissionControl>,
     ) -> Self {
         Self {
             raft,
             peers,
+            records: MemberRecords(store.clone()),
             store,
             seat,
+            admission,
             known: config.known_level(),
             autopilot: config.autopilot.clone(),
             last_reports: Mutex::default(),
@@ -145,6 +154,35 @@ impl PeerReports {
         report.map_or_else(StandbyReport::default, |last| last.standby.clone())
     }
 
+    pub(crate) fn is_standby(&self, node: NodeId) -> bool {
+        self.standby_report(node).is_standby && self.records.allow_standby(node)
+    }
+
+    fn voters(&self) -> Vec<NodeId> {
+        let members = self.raft.members().into_iter();
+        members
+            .filter(|it| it.role == RaftMemberRole::Voter)
+            .map(|it| it.id)
+            .collect()
+    }
+
+    pub(crate) fn votes(&self, node: NodeId) -> bool {
+        self.voters().contains(&node)
+    }
+
+    /// Returns true if the members take this node's word for an operator's order, since they must not see the token.
+    pub(crate) fn may_give_orders(&self, node: NodeId) -> bool {
+        self.votes(node) || !self.admission.level().doubts_members()
+    }
+
+    /// Only the autopilot takes the vote from a member, and it needs three voters.
+    pub(crate) fn has_lost_vote(&self) -> bool {
+        let own = self.raft.id();
+        matches!(self.voters()[..], [only] if only != own)
+            && self.raft.members().iter().any(|it| it.id == own)
+            && self.store.is_marked(VOTED_FLAG)
+    }
+
     fn own_report(&self) -> LevelReport {
         LevelReport {
             supported: self.known.number(),
@@ -167,11 +205,7 @@ impl PeerReports {
 
     /// Records on the disk that this node votes. If it is replaced later, it is a standby from then on.
     async fn mark_as_voter(&self) -> std::io::Result<()> {
-        let members = self.raft.members();
-        let mut voters = members
-            .iter()
-            .filter(|member| member.role == RaftMemberRole::Voter);
-        match voters.any(|voter| voter.id == self.raft.id()) && !self.store.is_marked(VOTED_FLAG) {
+        match self.votes(self.raft.id()) && !self.store.is_marked(VOTED_FLAG) {
             true => {
                 let store = self.store.clone();
                 tokio::task::spawn_blocking(move || store.mark(VOTED_FLAG, true)).await?
@@ -181,13 +215,27 @@ impl PeerReports {
     }
 
     /// Answers a question of another node.
-    pub(crate) fn answer(&self, body: &[u8]) -> Result<Bytes, PeerRefusal> {
-        let question = codec::decode(body, "question about the level")
+    pub(crate) async fn answer(
+        self: Arc<Self>,
+        from: NodeId,
+        body: Bytes,
+    ) -> Result<Bytes, PeerRefusal> {
+        let question = codec::decode(&body, "question about the level")
             .map_err(|error| PeerRefusal::new(RefusalCode::Malformed, error))?;
         let (Question::V1(kind) | Question::V2(kind)) = question;
-        if let QuestionKind::Hold(holds) = kind {
-            self.hold_on_this_node(holds)
-                .map_err(|error| PeerRefusal::new(RefusalCode::Failed, error))?;
+        match kind {
+            QuestionKind::SupportedLevel => {}
+            QuestionKind::Hold(holds) if self.may_give_orders(from) => {
+                self.hold_on_this_node(holds).map_err(PeerRefusal::failed)?
+            }
+            QuestionKind::Trust(node) if self.votes(from) && node != from => self
+                .admission
+                .trust(node)
+                .await
+                .map_err(PeerRefusal::failed)?,
+            QuestionKind::Hold(_) | QuestionKind::Trust(_) => {
+                return Err(PeerRefusal::failed("the sender may not give this order"));
+            }
         }
         Ok(encode(&match question {
             Question::V1(_) => LevelReply::V1(self.own_report()),
@@ -267,6 +315,25 @@ impl PeerReports {
             }
         }
         Ok(())
+    }
+
+    /// Tells a member to accept a node as leader again.
+    pub(crate) async fn trust(&self, node: NodeId, member: NodeId) -> Result<(), ChangeError> {
+        if member == self.raft.id() {
+            return self
+                .admission
+                .trust(node)
+                .await
+                .map_err(|reason| ChangeError::Failed { reason });
+        }
+        let question = encode(&Question::V2(QuestionKind::Trust(node)));
+        let told = self
+            .peers
+            .call(member, LEVEL, question, ORDER_TIMEOUT)
+            .await;
+        told.map(drop).map_err(|_| ChangeError::Unreachable {
+            node: NodeNumber(member.get()),
+        })
     }
 
     fn others(&self) -> Vec<NodeId> {

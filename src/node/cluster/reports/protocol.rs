@@ -1,7 +1,7 @@
 //! The questions that members ask each other, and their answers.
 
 use aegis_ledger::Level;
-use aegis_peers::{Lane, PeerMethod};
+use aegis_peers::{Lane, NodeId, PeerMethod};
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
@@ -21,6 +21,8 @@ pub(super) enum QuestionKind {
     SupportedLevel,
     /// Tells the member to hold the level, or to release it.
     Hold(bool),
+    /// Tells the member to accept this node as leader again.
+    Trust(NodeId),
 }
 
 #[derive(Serialize, Deserialize)]

@@ -8,8 +8,8 @@
 use aegis_crypto::claims::CommandClaims;
 use aegis_crypto::{SecretKey, Typ, jws};
 use aegis_ledger::{
-    Act, Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, Ledger, LedgerTime,
-    Level, LogIndex, OrderSeqRecord, Principal, Record as _, query,
+    Act, Archive, Change, Command, Entry, ErasureNo, ErasureRecord, Genesis, LearnerRecord, Ledger,
+    LedgerTime, Level, LogIndex, OrderSeqRecord, Principal, Record as _, key, query,
 };
 use aegis_raft::{Overlay, PendingChanges};
 use anyhow::{Context as _, Result, ensure};
@@ -29,6 +29,7 @@ pub(super) struct Amendment<'a> {
     pub(super) erased: &'a [(ErasureNo, ErasureRecord)],
     /// The highest level that the restored nodes support.
     pub(super) known: Level,
+    pub(super) roles: &'a [(u64, LearnerRecord)],
     /// An administrator's key. It signs the commands if the cluster has a committee.
     pub(super) administrator: Option<&'a SecretKey>,
     /// The log index at which the new incarnation begins. The commands get the indexes right before it.
@@ -112,6 +113,12 @@ impl Amendment<'_> {
 
         ended.extend(self.restore_erasures(archive, &mut ledger, &mut pending)?);
         let mut core = ledger.core().clone();
+        let roles = self.roles.iter().filter(|_| core.level.doubts_members());
+        pending.extend(
+            roles
+                .map(|(node, role)| role.put(key::number(*node)))
+                .collect(),
+        );
         let last = core.skip_numbers(self.restores, self.greatest_number);
         pending.extend(vec![core.put(Vec::new())]);
         let amended = Overlay {

@@ -37,6 +37,14 @@ pub(super) struct EndedRight {
     pub(super) command: Command,
 }
 
+impl EndedRight {
+    fn into_advice(self) -> String {
+        typed(&self.command)
+            .into_iter()
+            .fold(self.what, |what, line| format!("{what}: {line}"))
+    }
+}
+
 /// A change that only an agent could have signed, and that the restore makes without a command.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct RepeatedRow {
@@ -82,11 +90,7 @@ impl LaterChanges {
                 Command::RevokeToken { .. } | Command::RemoveAgent { .. } => {
                     self.endings.push(ending)
                 }
-                command => named.push(
-                    typed(command)
-                        .into_iter()
-                        .fold(ending.what, |what, line| format!("{what}: {line}")),
-                ),
+                _ => named.push(ending.into_advice()),
             }
         }
         self.left
@@ -98,6 +102,22 @@ impl LaterChanges {
         for (kind, count) in other.counts {
             let known = self.counts.entry(kind).or_default();
             *known = count.max(*known);
+        }
+    }
+
+    /// Leaves it to the operator to repeat these changes.
+    pub(super) fn only_named(self) -> Self {
+        let named = self
+            .endings
+            .into_iter()
+            .map(EndedRight::into_advice)
+            .chain(self.rows.into_iter().map(|it| it.what));
+        Self {
+            left: named.chain(self.left).collect(),
+            decisions: self.decisions,
+            counts: self.counts,
+            used_seqs: self.used_seqs,
+            ..Self::default()
         }
     }
 

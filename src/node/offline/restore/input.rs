@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::SecretKey;
-use aegis_ledger::{Genesis, Level};
+use aegis_ledger::{Genesis, LearnerRecord, Level};
 
 use crate::offline::members::SavedMember;
 
@@ -18,6 +18,10 @@ pub struct RestoreInput<'a> {
     pub known: Level,
     /// The oldest comes first.
     pub newer: &'a [NewerSource],
+    /// The names and snapshots of nodes that may have lied. Their changes are named, but not repeated.
+    pub doubted: &'a [(String, PathBuf)],
+    /// The roles of the new nodes without a vote.
+    pub roles: &'a [(u64, LearnerRecord)],
     /// The folders that may have lists of erased texts and of deleted drafts.
     pub lists: &'a [PathBuf],
     /// An administrator's key. It signs the repeated commands if the cluster has a committee.

@@ -1,12 +1,14 @@
 //! Joins what the shared lists and all newer data tell about the time after a snapshot.
 
-use aegis_ledger::{Archive, ErasureNo, ErasureRecord, query};
+use std::path::Path;
+
+use aegis_ledger::{Archive, ErasureNo, ErasureRecord, ProposalNo, query};
 use anyhow::{Result, ensure};
 
 use super::ended::{LaterChanges, NewerData, cancellations};
 use super::input::RestoreInput;
 use super::result::RestoreResult;
-use super::{erased, proposals};
+use super::{destruction, erased, proposals};
 use crate::offline::lists::erased_texts;
 
 /// No honest cluster reaches this number of a proposal or a token.
@@ -75,10 +77,47 @@ impl LaterHistory {
         for (_, changes) in found {
             later.changes.add(changes);
         }
+        for (name, path) in input.doubted {
+            match doubted_changes(path, snapshot, input, &undecided) {
+                Ok(changes) => later.changes.add(changes.only_named()),
+                Err(error) => later
+                    .changes
+                    .left
+                    .push(format!("the changes of {name} are unknown: {error:#}")),
+            }
+        }
         let endings = cancellations(&undecided, &later.changes.cancelled, &later.erased);
         later.changes.endings.extend(endings);
         later.result.erasures_known_until = erasures_until.rfc3339().to_string();
         later.result.revocations_known_until = revocations_until.rfc3339().to_string();
         Ok(later)
     }
+}
+
+fn doubted_changes(
+    path: &Path,
+    snapshot: &dyn Archive,
+    input: &RestoreInput<'_>,
+    undecided: &[ProposalNo],
+) -> Result<LaterChanges> {
+    let data = NewerData::read(path, snapshot)?;
+    let mut changes = data.ended_since(snapshot, input.genesis, undecided)?;
+    // A node that only lags has no rows of its own, and its differences are no later changes.
+    if changes.counts.is_empty() {
+        return Ok(LaterChanges::default());
+    }
+    changes
+        .endings
+        .extend(cancellations(undecided, &changes.cancelled, &[]));
+    if let NewerData::State(state) = &data {
+        for (no, order) in &state.erased {
+            if query::erasure(snapshot, *no)?.is_none_or(|known| known.subject != order.subject) {
+                changes.left.push(format!(
+                    "the order to erase or delete {}",
+                    destruction::describe(snapshot, &order.subject)?
+                ));
+            }
+        }
+    }
+    Ok(changes)
 }

@@ -76,6 +76,7 @@ impl RestorePlan {
                 genesis: input.genesis,
                 erased: &later.erased,
                 known: input.known,
+                roles: input.roles,
                 administrator: input.administrator,
                 index: LogIndex(incarnation.start.applied.index),
                 restores: incarnation.start.restores,

@@ -9,7 +9,6 @@ mod candidacy;
 
 use std::collections::BTreeSet;
 use std::convert::Infallible;
-use std::sync::Arc;
 use std::time::Duration;
 
 use futures::future::join_all;
@@ -19,7 +18,6 @@ use tokio::time::{Instant, sleep};
 use tokio_util::sync::CancellationToken;
 
 use self::candidacy::VoterState;
-use crate::admission::Admission;
 use crate::leader_access::LeaderAccess;
 use crate::protocol::network::request_vote;
 use crate::settings::RaftSettings;
@@ -34,7 +32,6 @@ const ROUND_PAUSE: Duration = Duration::from_millis(10);
 #[derive(Clone)]
 pub(crate) struct Failover {
     leader_access: LeaderAccess,
-    admission: Arc<dyn Admission>,
     /// The timeout of a probe or a pre-vote, and the head start of each better candidate.
     step: Duration,
     /// A follower repeats its pre-votes for this long. After that, the usual elections begin.
@@ -42,14 +39,9 @@ pub(crate) struct Failover {
 }
 
 impl Failover {
-    pub(crate) fn new(
-        leader_access: LeaderAccess,
-        admission: Arc<dyn Admission>,
-        settings: &RaftSettings,
-    ) -> Self {
+    pub(crate) fn new(leader_access: LeaderAccess, settings: &RaftSettings) -> Self {
         Self {
             leader_access,
-            admission,
             step: settings.election_timeout_min / 3,
             window: settings.election_timeout_max + settings.election_timeout_min,
         }
@@ -136,7 +128,9 @@ impl Failover {
                 .map(|answer| (voter, answer))
         }));
         let answers: Vec<_> = answers.await.into_iter().flatten().collect();
-        state.rank(&answers, |voter| self.admission.may_lead(node_id(voter)))
+        state.rank(&answers, |voter| {
+            self.leader_access.admission.may_lead(node_id(voter))
+        })
     }
 
     async fn elect(&self, state: &VoterState, leader: RawId) -> Result<(), Fatal<Types>> {

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use aegis_crypto::Digest;
@@ -19,13 +20,14 @@ use crate::apply::state::Core;
 use crate::members::nodes;
 use crate::protocol::fork::ForkWatch;
 use crate::protocol::screening::{Screening, forked};
+use crate::protocol::shape;
 use crate::restore::members_at;
 use crate::snapshot::failures::{
     RefusedStep, SnapshotRefusal, SnapshotRefusalCause, TransferFailures, TransferStage,
 };
 use crate::snapshot::guard::{ReceivedSnapshot, SnapshotGuard};
 use crate::snapshot::{SnapshotData, meta_of};
-use crate::types::RaftVote;
+use crate::types::{LogId, RaftVote};
 use crate::wire::{self, SnapshotAnswer, SnapshotResult, SnapshotStep};
 
 /// Operators filter by this target, so it does not follow the module's path.
@@ -118,6 +120,8 @@ pub(crate) struct TransferReceiver {
     screening: Screening,
     store: Store,
     transfer: Mutex<Option<Transfer>>,
+    /// The index that this node had applied at the last step.
+    applied_at_step: AtomicU64,
     pub(crate) failures: TransferFailures,
 }
 
@@ -138,6 +142,7 @@ impl TransferReceiver {
             screening,
             store,
             transfer: Mutex::new(None),
+            applied_at_step: AtomicU64::default(),
             failures,
         }
     }
@@ -151,8 +156,11 @@ impl TransferReceiver {
             step,
         } = wire::decode(&body).map_err(|error| error.to_refusal())?;
         let (leader, digest) = (RaftVote::from(leader), Digest::from_bytes(digest));
+        shape::check_leader(&leader, [last.into()])?;
         self.screening.check_leader(from, &leader).await?;
         let mut transfer = self.transfer.lock().await;
+        self.applied_at_step
+            .store(self.applied().unwrap_or(0), Ordering::Relaxed);
         let is_installing = transfer
             .as_ref()
             .is_some_and(|transfer| transfer.installs(digest, leader));
@@ -188,11 +196,21 @@ impl TransferReceiver {
                     receive_chunk(&mut transfer, digest, offset, piece).await
                 }
                 SnapshotStep::Install if is_installing => outcome(&mut transfer).await,
-                SnapshotStep::Install => self.install(&mut transfer, from, leader, digest).await,
+                SnapshotStep::Install => {
+                    self.install(&mut transfer, from, leader, (digest, last.into()))
+                        .await
+                }
             },
         };
         self.record(&result, stage, last.index).await;
         Ok(wire::encode(&SnapshotAnswer::V1(result?)))
+    }
+
+    /// Ends a transfer if this node has gone on without it. Its file would keep erased texts for good.
+    pub(crate) async fn end_abandoned(&self) {
+        let mut transfer = self.transfer.lock().await;
+        let has_gone_on = self.applied() > Some(self.applied_at_step.load(Ordering::Relaxed));
+        transfer.take_if(|it| has_gone_on && matches!(it, Transfer::Receiving { .. }));
     }
 
     /// Records the result of a step for the node's status, and pauses after a refusal.
@@ -250,7 +268,7 @@ impl TransferReceiver {
         transfer: &mut Option<Transfer>,
         from: NodeId,
         leader: RaftVote,
-        digest: Digest,
+        (digest, last): (Digest, LogId),
     ) -> StepResult {
         let Some(receiver) = take_receiver(transfer, digest) else {
             return Ok(FROM_THE_START);
@@ -258,7 +276,7 @@ impl TransferReceiver {
         // If the disk has filled up in the meantime, installing the snapshot would stop this node. So this node
         // refuses, and keeps the received file for later.
         receiver.check_space()?;
-        let task = tokio::spawn(self.installer.clone().run(receiver, from, leader));
+        let task = tokio::spawn(self.installer.clone().run(receiver, from, leader, last));
         *transfer = Some(Transfer::Installing {
             digest,
             leader,
@@ -291,7 +309,13 @@ struct Installer {
 }
 
 impl Installer {
-    async fn run(self, receiver: SnapshotReceiver, from: NodeId, leader: RaftVote) -> StepResult {
+    async fn run(
+        self,
+        receiver: SnapshotReceiver,
+        from: NodeId,
+        leader: RaftVote,
+        last: LogId,
+    ) -> StepResult {
         let guard = Arc::clone(&self.guard);
         let (verified, anchor, has_anchor) = on_disk(move || {
             let anchor = guard.anchor()?;
@@ -304,6 +328,12 @@ impl Installer {
         })
         .await?;
         let meta = meta_of(&verified.info.header).map_err(PeerRefusal::failed)?;
+        if meta.last_log_id != Some(last) || *meta.last_membership.log_id() > Some(last) {
+            on_disk(move || verified.discard()).await?;
+            return Err(
+                PeerRefusal::failed("the snapshot does not end where the leader has said").into(),
+            );
+        }
         // The anchor was read first, so a snapshot that this node has overtaken is never taken for a fork.
         let committed = self
             .core

@@ -8,6 +8,7 @@ use std::time::Duration;
 
 use aegis_peers::{ErrorChain, NodeId, PeerError, Peers};
 use aegis_storage::{SaveError, SnapshotFile};
+use bytes::Bytes;
 use openraft::errors::{NetworkError, StreamingError, Unreachable};
 use openraft::raft::SnapshotResponse;
 
@@ -149,7 +150,7 @@ impl Transmission<'_> {
             return Ok(file);
         }
         let mut compared = snapshots.compared.subscribe();
-        let submitted = self.submitter.submit(vec![comparison]).await;
+        let submitted = self.submitter.submit(vec![comparison], Bytes::new()).await;
         if let Err(error) = submitted.and_then(|mut results| results.remove(0)) {
             tracing::info!(target: LOG_TARGET, %error, "cannot commit a comparison, so the snapshot has the applied tables");
         }

@@ -42,7 +42,11 @@ async fn the_longer_log_wins_and_a_learner_follows() {
     let mut cluster = RaftCluster::founded(3, without_timeouts()).await;
     cluster.start(4).await;
     let learner = cluster.node(4);
-    cluster.raft(1).add_learner(id(4), learner).await.unwrap();
+    cluster
+        .raft(1)
+        .add_learner(id(4), learner, None)
+        .await
+        .unwrap();
     cluster.agreed(&[1, 2, 3, 4]).await;
     cluster.faults.cut(1, 2);
     cluster.submit(1, "without node 2").await.unwrap();

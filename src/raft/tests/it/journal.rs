@@ -32,13 +32,21 @@ impl Admission for NoPoison {
         self.distrusted != Some(node)
     }
 
+    fn forwards_credentials(&self) -> bool {
+        true
+    }
+
+    fn doubts_learners(&self) -> bool {
+        false
+    }
+
     fn stamp_refused(&self) {}
 
     fn is_false(&self, payload: &[u8]) -> bool {
         payload == FALSEHOOD
     }
 
-    fn admit(&self, _: NodeId, payload: &[u8]) -> Result<(), Decline> {
+    fn admit(&self, _: NodeId, payload: &[u8], _: &[u8]) -> Result<(), Decline> {
         if payload == POISON {
             return Err(Decline::Unreadable);
         }

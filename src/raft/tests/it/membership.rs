@@ -29,14 +29,18 @@ async fn members_can_be_replaced_under_load() {
     load.progress(100).await;
 
     let raft = cluster.raft(leader).clone();
-    raft.add_learner(id(4), cluster.node(4)).await.unwrap();
+    raft.add_learner(id(4), cluster.node(4), None)
+        .await
+        .unwrap();
     assert_eq!(members(&cluster, leader), (vec![1, 2, 3], vec![4]));
-    raft.add_learner(id(4), cluster.node(4)).await.unwrap();
-    eventually("promotion", async || raft.promote(id(4)).await.ok()).await;
-    raft.promote(id(4)).await.unwrap();
+    raft.add_learner(id(4), cluster.node(4), None)
+        .await
+        .unwrap();
+    eventually("promotion", async || raft.promote(id(4), None).await.ok()).await;
+    raft.promote(id(4), None).await.unwrap();
     assert_eq!(members(&cluster, leader), (vec![1, 2, 3, 4], vec![]));
     load.progress(100).await;
-    raft.remove(id(leaving)).await.unwrap();
+    raft.remove(id(leaving), None).await.unwrap();
     load.progress(100).await;
     let report = load.finish().await;
     assert_eq!(report.failed, []);
@@ -63,7 +67,7 @@ async fn no_request_fails_when_the_leader_is_removed() {
         .collect();
     let load = CommandLoad::start(&cluster, &others, 16);
     load.progress(100).await;
-    cluster.raft(old).remove(id(old)).await.unwrap();
+    cluster.raft(old).remove(id(old), None).await.unwrap();
     let new = cluster.leader_among(&others).await;
     assert_ne!(new, old);
     load.progress(100).await;
@@ -90,17 +94,19 @@ async fn a_cluster_shrinks_to_one_voter_and_grows_again() {
     let leader = cluster.leader().await;
     let other = cluster.follower().await;
     let raft = cluster.raft(leader).clone();
-    raft.remove(id(other)).await.unwrap();
+    raft.remove(id(other), None).await.unwrap();
     cluster.submit(leader, "alone").await.unwrap();
     assert_eq!(
-        raft.remove(id(leader)).await,
+        raft.remove(id(leader), None).await,
         Err(MembershipError::LastVoter { id: id(leader) })
     );
 
     cluster.kill(other).await;
     cluster.start(3).await;
-    raft.add_learner(id(3), cluster.node(3)).await.unwrap();
-    eventually("promotion", async || raft.promote(id(3)).await.ok()).await;
+    raft.add_learner(id(3), cluster.node(3), None)
+        .await
+        .unwrap();
+    eventually("promotion", async || raft.promote(id(3), None).await.ok()).await;
     assert_eq!(cluster.agreed(&[leader, 3]).await, ["alone"]);
 }
 
@@ -111,7 +117,7 @@ async fn impossible_membership_changes_are_refused() {
     let follower = cluster.follower().await;
     let raft = cluster.raft(leader).clone();
 
-    let elsewhere = cluster.raft(follower).remove(id(leader)).await;
+    let elsewhere = cluster.raft(follower).remove(id(leader), None).await;
     assert_eq!(
         elsewhere,
         Err(MembershipError::NotLeader {
@@ -119,16 +125,18 @@ async fn impossible_membership_changes_are_refused() {
         })
     );
     assert_eq!(
-        raft.promote(id(9)).await,
+        raft.promote(id(9), None).await,
         Err(MembershipError::NotMember { id: id(9) })
     );
     assert_eq!(
-        raft.remove(id(9)).await,
+        raft.remove(id(9), None).await,
         Err(MembershipError::NotMember { id: id(9) })
     );
-    assert_eq!(raft.promote(id(follower)).await, Ok(()));
+    assert_eq!(raft.promote(id(follower), None).await, Ok(()));
     let present = cluster.node(follower);
-    let taken = raft.add_learner(id(follower), cluster.node(leader)).await;
+    let taken = raft
+        .add_learner(id(follower), cluster.node(leader), None)
+        .await;
     assert_eq!(
         taken,
         Err(MembershipError::AlreadyMember {
@@ -138,7 +146,7 @@ async fn impossible_membership_changes_are_refused() {
     );
     let mut nowhere = cluster.node(follower);
     nowhere.peer_addr = "nowhere".into();
-    let refused = raft.add_learner(id(4), nowhere).await;
+    let refused = raft.add_learner(id(4), nowhere, None).await;
     assert_eq!(
         refused,
         Err(MembershipError::BadAddress {
@@ -150,18 +158,18 @@ async fn impossible_membership_changes_are_refused() {
     cluster.start(4).await;
     let node = cluster.node(4);
     cluster.kill(4).await;
-    raft.add_learner(id(4), node.clone()).await.unwrap();
+    raft.add_learner(id(4), node.clone(), None).await.unwrap();
     assert_eq!(
-        raft.promote(id(4)).await,
+        raft.promote(id(4), None).await,
         Err(MembershipError::Silent {
             id: id(4),
             silent_for: None
         })
     );
-    raft.remove(id(4)).await.unwrap();
+    raft.remove(id(4), None).await.unwrap();
     // The id of a removed member cannot be used again.
     assert_eq!(
-        raft.add_learner(id(4), node).await,
+        raft.add_learner(id(4), node, None).await,
         Err(MembershipError::UsedId { id: id(4) })
     );
 }
@@ -194,9 +202,11 @@ async fn a_node_that_lost_its_data_is_refused() {
     cluster.kill(wiped).await;
     cluster.start(4).await;
     let raft = cluster.raft(leader).clone();
-    raft.add_learner(id(4), cluster.node(4)).await.unwrap();
-    eventually("promotion", async || raft.promote(id(4)).await.ok()).await;
-    raft.remove(id(wiped)).await.unwrap();
+    raft.add_learner(id(4), cluster.node(4), None)
+        .await
+        .unwrap();
+    eventually("promotion", async || raft.promote(id(4), None).await.ok()).await;
+    raft.remove(id(wiped), None).await.unwrap();
     assert_eq!(
         cluster.agreed(&[others[0], others[1], 4]).await,
         ["kept", "without it"]
@@ -213,7 +223,7 @@ async fn a_membership_change_survives_the_loss_of_the_leader() {
         .collect();
     let begin = cluster.status(old).last_index.unwrap();
     let raft = cluster.raft(old).clone();
-    let removal = tokio::spawn(async move { raft.remove(id(old)).await });
+    let removal = tokio::spawn(async move { raft.remove(id(old), None).await });
     let has_begun = |status: &aegis_raft::RaftStatus| status.last_index > Some(begin);
     cluster.raft(old).watch().wait_for(has_begun).await.unwrap();
     cluster.kill(old).await;
@@ -223,7 +233,7 @@ async fn a_membership_change_survives_the_loss_of_the_leader() {
     cluster.submit(new, "in between").await.unwrap();
     // Whether or not the removal took effect, it can be repeated now, and the cluster works.
     eventually("the removal", async || {
-        match cluster.raft(new).remove(id(old)).await {
+        match cluster.raft(new).remove(id(old), None).await {
             Ok(()) | Err(MembershipError::NotMember { .. }) => Some(()),
             Err(_) => None,
         }
@@ -243,7 +253,9 @@ async fn the_next_leader_finishes_a_replacement() {
     let (old, dead) = (cluster.leader().await, cluster.follower().await);
     cluster.start(6).await;
     let raft = cluster.raft(old).clone();
-    raft.add_learner(id(6), cluster.node(6)).await.unwrap();
+    raft.add_learner(id(6), cluster.node(6), None)
+        .await
+        .unwrap();
     cluster.agreed(&cluster.numbers()).await;
     cluster.kill(dead).await;
     let others = Vec::from_iter((1..=6).filter(|it| ![old, dead].contains(it)));
@@ -253,7 +265,7 @@ async fn the_next_leader_finishes_a_replacement() {
         tokio::select! {
             biased;
             begun = watch.wait_for(|status| status.last_index > begin) => begun,
-            _ = raft.replace_voter(id(dead), id(6)) => None,
+            _ = raft.replace_voter(id(dead), id(6), None) => None,
         }
     })
     .await;
@@ -274,24 +286,26 @@ async fn only_a_silent_voter_is_replaced_and_it_stays_a_learner() {
     let dead = cluster.follower().await;
     cluster.start(4).await;
     let raft = cluster.raft(leader).clone();
-    raft.add_learner(id(4), cluster.node(4)).await.unwrap();
+    raft.add_learner(id(4), cluster.node(4), None)
+        .await
+        .unwrap();
     assert_eq!(
-        raft.replace_voter(id(dead), id(4)).await,
+        raft.replace_voter(id(dead), id(4), None).await,
         Err(MembershipError::Answers { id: id(dead) })
     );
     assert_eq!(
-        raft.replace_voter(id(leader), id(4)).await,
+        raft.replace_voter(id(leader), id(4), None).await,
         Err(MembershipError::Answers { id: id(leader) })
     );
     cluster.kill(dead).await;
     eventually("replacement", async || {
-        raft.replace_voter(id(dead), id(4)).await.ok()
+        raft.replace_voter(id(dead), id(4), None).await.ok()
     })
     .await;
     let voters: Vec<_> = (1..=4).filter(|number| *number != dead).collect();
     assert_eq!(members(&cluster, leader), (voters.clone(), vec![dead]));
     assert_eq!(
-        raft.replace_voter(id(dead), id(4)).await,
+        raft.replace_voter(id(dead), id(4), None).await,
         Err(MembershipError::NotMember { id: id(dead) })
     );
 

@@ -35,8 +35,10 @@ async fn a_new_node_is_sent_a_snapshot_under_load() {
 
     cluster.start(4).await;
     let raft = cluster.raft(leader).clone();
-    raft.add_learner(id(4), cluster.node(4)).await.unwrap();
-    eventually("promotion", async || raft.promote(id(4)).await.ok()).await;
+    raft.add_learner(id(4), cluster.node(4), None)
+        .await
+        .unwrap();
+    eventually("promotion", async || raft.promote(id(4), None).await.ok()).await;
     load.progress(200).await;
     let report = load.finish().await;
     assert_eq!(report.failed, []);
@@ -93,7 +95,7 @@ async fn a_transfer_survives_lost_messages() {
     cluster.start(4).await;
     cluster
         .raft(leader)
-        .add_learner(id(4), cluster.node(4))
+        .add_learner(id(4), cluster.node(4), None)
         .await
         .unwrap();
     cluster.faults.lose(30_000);
@@ -173,7 +175,7 @@ async fn a_transfer_continues_after_a_restart() {
     cluster.start(2).await;
     cluster
         .raft(1)
-        .add_learner(id(2), cluster.node(2))
+        .add_learner(id(2), cluster.node(2), None)
         .await
         .unwrap();
     let received = eventually("a part of the snapshot", async || {
@@ -215,7 +217,9 @@ async fn a_damaged_snapshot_file_is_renamed() {
     purged(&cluster, 1, 200).await;
     let raft = cluster.raft(1).clone();
     cluster.start(2).await;
-    raft.add_learner(id(2), cluster.node(2)).await.unwrap();
+    raft.add_learner(id(2), cluster.node(2), None)
+        .await
+        .unwrap();
     report.check(&cluster.agreed(&[1, 2]).await);
 
     let files = snapshot_files(&cluster, 1);
@@ -227,7 +231,9 @@ async fn a_damaged_snapshot_file_is_renamed() {
         std::fs::write(file, bytes).unwrap();
     }
     cluster.start(3).await;
-    raft.add_learner(id(3), cluster.node(3)).await.unwrap();
+    raft.add_learner(id(3), cluster.node(3), None)
+        .await
+        .unwrap();
     report.check(&cluster.agreed(&[1, 3]).await);
     let damaged = cluster.path(1).join("snapshots/damaged");
     assert!(

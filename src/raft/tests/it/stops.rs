@@ -97,7 +97,9 @@ async fn leadership_is_transferred_only_to_a_suitable_voter() {
         Err(TransferError::NotVoter { to: id(9) })
     );
     cluster.start(4).await;
-    raft.add_learner(id(4), cluster.node(4)).await.unwrap();
+    raft.add_learner(id(4), cluster.node(4), None)
+        .await
+        .unwrap();
     assert_eq!(
         transfer(4).await,
         Err(TransferError::NotVoter { to: id(4) })

@@ -8,7 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::{CLIENTS, Cluster, OPERATOR, PATIENCE};
-use crate::order::{self, NodeOrder};
+use crate::order::{self, Lying, NodeOrder};
 use crate::protocol::{Disk, START};
 use crate::world::{Exchange, Host, ProcessId, address, disk};
 
@@ -29,7 +29,18 @@ impl Cluster {
     pub(crate) fn start_program(&mut self, id: u64, program: &str) {
         self.note(id, format_args!("* starts as a {program}"));
         self.invariants.note_start(id);
-        let words = [program, &format!("c/node-{id}/node.toml")];
+        let lying = self
+            .unscripted
+            .filter(|(liar, _)| *liar == id)
+            .map(|(_, permille)| {
+                serde_json::to_string(&Lying {
+                    seed: self.world.random.next(),
+                    permille,
+                })
+                .unwrap()
+            });
+        let config = format!("c/node-{id}/node.toml");
+        let words = Vec::from_iter([program, &config].into_iter().chain(lying.as_deref()));
         let process = self
             .world
             .spawn(id, &words, &Vec::from_iter(self.settings.clone()));

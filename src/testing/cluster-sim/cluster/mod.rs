@@ -40,6 +40,8 @@ struct Node {
 
 pub struct Cluster {
     pub(crate) slowness: Option<Slowness>,
+    /// The unscripted liar, and how many of 1,000 messages it falsifies.
+    pub(crate) unscripted: Option<(u64, u64)>,
     pub world: World,
     pub invariants: Invariants,
     pub trace: Trace,
@@ -87,6 +89,7 @@ impl Cluster {
     pub fn init(seed: u64, nodes: u64, options: &str) -> Self {
         let mut this = Self {
             slowness: None,
+            unscripted: None,
             world: World::new(seed),
             invariants: Invariants::default(),
             trace: Trace::default(),
@@ -145,6 +148,27 @@ impl Cluster {
     #[must_use]
     pub fn running(&self) -> Vec<u64> {
         self.ids().into_iter().filter(|id| self.runs(*id)).collect()
+    }
+
+    /// Returns the running nodes except the unscripted liar.
+    pub(crate) fn honest(&self) -> Vec<u64> {
+        self.running()
+            .into_iter()
+            .filter(|id| !self.lies(*id))
+            .collect()
+    }
+
+    fn lies(&self, id: u64) -> bool {
+        self.unscripted.is_some_and(|(liar, _)| liar == id)
+    }
+
+    /// A liar without a vote gets no request, and so no token.
+    pub(crate) fn endpoints(&self) -> Vec<String> {
+        let ids = self
+            .ids()
+            .into_iter()
+            .filter(|id| !self.lies(*id) || !self.invariants.learners.contains(id));
+        ids.map(Self::endpoint).collect()
     }
 
     #[must_use]

@@ -17,7 +17,7 @@ impl Cluster {
     /// Starts `aegis` as the administrator. Spaces separate the words of `line`, except between single quotes.
     pub fn spawn_cli(&mut self, line: &str) -> ProcessId {
         self.note(OPERATOR, format_args!("aegis {line}"));
-        let endpoints = Vec::from_iter(self.ids().into_iter().map(Self::endpoint));
+        let endpoints = self.endpoints();
         let environment = [
             ("AEGIS_ENDPOINT", endpoints.join(",")),
             ("AEGIS_TOKEN_FILE", "c/operator/admin.token".to_owned()),
@@ -137,6 +137,13 @@ impl Cluster {
         self.invariants = Invariants::default();
         self.start_all();
         said
+    }
+
+    /// Deletes the data that the first restore has moved aside.
+    pub(crate) fn remove_old_data(&self) {
+        for id in self.ids() {
+            fs::remove_dir_all(self.file(id, "store/replaced-1")).unwrap();
+        }
     }
 
     pub fn is_ready(&mut self, id: u64) -> bool {

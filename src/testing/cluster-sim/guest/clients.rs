@@ -5,19 +5,20 @@ use std::time::Duration;
 use std::{fs, slice};
 
 use aegis_client::encryption::{CommitteeSource, to_sign};
-use aegis_client::{CheckedBallotForm, Client, ClientError, Signer, VoterInput};
-use aegis_crypto::SecretKey;
+use aegis_client::follow::EventFollower;
+use aegis_client::{ApprovalRequest, CheckedBallotForm, Client, ClientError, Signer, VoterInput};
+use aegis_crypto::{Digest, SecretKey};
 use aegis_ledger::acts::Delegate;
-use aegis_ledger::{AgentId, Choice, DelegationScope, Principal};
+use aegis_ledger::{AgentId, Choice, DelegationScope, EventPosition, Principal};
 use aegis_sim::random::Random;
 use aegis_simulation::fact::{Ballot, Fact};
 use aegis_simulation::order::{AGENTS, CLUB_KEYS, CLUB_MEMBERS, CLUB_TITLE, Load};
 use aegis_testkit::{id, secret};
 use anyhow::{Result, anyhow};
-use futures::future::{join, join_all};
+use futures::future::{join_all, join4};
 use serde_json::{Value, json};
 use tokio::runtime::Builder;
-use tokio::time::{Instant, sleep, sleep_until};
+use tokio::time::{Instant, sleep, sleep_until, timeout};
 
 use crate::system::report;
 
@@ -38,9 +39,15 @@ pub(crate) fn run(load: &Load) -> Result<()> {
         administrator: Client::new(&load.endpoints, Some(&token.into()), None, TIMEOUT)?,
         random: RefCell::new(Random::new(load.seed)),
         acknowledged: Cell::new(0),
+        reads: Cell::new(0),
     };
     let authors = join_all((1..=AUTHORS).map(|author| clients.propose_often(author)));
-    runtime.block_on(join(authors, clients.leave_club()));
+    runtime.block_on(join4(
+        authors,
+        clients.leave_club(),
+        clients.use_approvals(),
+        clients.follow_events(),
+    ));
     Ok(())
 }
 
@@ -53,6 +60,7 @@ struct Clients<'l> {
     random: RefCell<Random>,
     /// The number of ballots that the cluster has acknowledged.
     acknowledged: Cell<usize>,
+    reads: Cell<usize>,
 }
 
 fn report_failure<T>(result: Result<T, ClientError>) -> Option<T> {
@@ -99,6 +107,80 @@ impl Clients<'_> {
         }
         self.submit(&(id(author), secret(author)), title, &document)
             .await
+    }
+
+    /// Changes the node every few seconds, and at last reads all events again.
+    async fn follow_events(&self) {
+        let (ends_at, first) = (Instant::now() + self.load.duration, "0.0".parse().unwrap());
+        let mut seen = Vec::<EventPosition>::new();
+        while Instant::now() < ends_at {
+            seen.extend(
+                self.events_from(seen.last().map_or(first, |last| last.next()))
+                    .await,
+            );
+            self.pause(1_000).await;
+        }
+        let stored = self.events_from(first).await;
+        report(Fact::Followed { seen, stored });
+    }
+
+    async fn events_from(&self, position: EventPosition) -> Vec<EventPosition> {
+        let (client, mut events) = (self.through_any_node(), Vec::new());
+        let mut follower = EventFollower::new(&client, position);
+        let following = async {
+            while let Some(event) = report_failure(follower.next().await) {
+                events.push(event.at);
+            }
+        };
+        timeout(Duration::from_secs(4), following).await.ok();
+        events
+    }
+
+    async fn use_approvals(&self) {
+        let ends_at = Instant::now() + self.load.duration;
+        while Instant::now() < ends_at {
+            report_failure(self.use_approval().await);
+            sleep_until(ends_at.min(Instant::now() + Duration::from_secs(15))).await;
+        }
+    }
+
+    /// Tries to use one approval through several nodes, at once and later.
+    async fn use_approval(&self) -> Result<(), ClientError> {
+        let (client, requester, key) = (self.through_any_node(), id(AGENTS), secret(AGENTS));
+        let request = ApprovalRequest {
+            requester: requester.as_str(),
+            title: "Payment",
+            reason: "",
+            action: &json!({}),
+            approvers: &[id(1)],
+            need: 1,
+            within_s: 20,
+            run_sha256: Digest::of(self.draw(0, 1 << 60).to_be_bytes()),
+        };
+        let signer = Signer {
+            id: &requester,
+            key: &key,
+        };
+        let asked = client
+            .request_approval(client.cluster_id().await?, &request, signer)
+            .await?;
+        let approval = asked.proposal_id.to_string();
+        self.cast(&approval, &(id(1), secret(1)), Choice::For)
+            .await?;
+        let rules = client.signing_rules().await?;
+        let signer = rules.signer(Principal::Agent(requester), &key);
+        for _ in 0..2 {
+            self.pause(4_000).await;
+            let uses = (0..2).map(|_| async {
+                self.through_any_node()
+                    .use_approval(approval.parse().unwrap(), Some(&signer))
+                    .await
+            });
+            for _ in join_all(uses).await.into_iter().filter_map(report_failure) {
+                report(Fact::Used(approval.clone()));
+            }
+        }
+        Ok(())
     }
 
     /// In each vote, a member who has delegated leaves before or after the ballot of its delegate.
@@ -231,7 +313,7 @@ impl Clients<'_> {
     }
 
     async fn read(&self, proposal: &str) -> Result<(), ClientError> {
-        let after = self.acknowledged.get();
+        let (after, after_reads) = (self.acknowledged.get(), self.reads.get());
         let client = match self.load.stale_reads {
             true => self.through_any_node().reading_stale(),
             false => self.through_any_node(),
@@ -243,8 +325,10 @@ impl Clients<'_> {
             voter: vote.voter.to_string(),
             choice: vote.vote,
         });
+        self.reads.update(|count| count + 1);
         report(Fact::Read {
             after,
+            after_reads,
             proposal: proposal.to_owned(),
             ballots: ballots.collect(),
         });

@@ -5,17 +5,18 @@ use std::sync::{Arc, Mutex};
 
 use aegis_config::Config;
 use aegis_ledger::{CheckedBallot, Command, Entry};
-use aegis_node::AdmissionControl;
-use aegis_peers::NodeId;
+use aegis_node::NodeConduct;
+use aegis_peers::{NodeId, PeerService, Peers};
 use aegis_raft::{Admission, Decline};
-use aegis_simulation::order::{Declined, NodeOrder};
+use aegis_simulation::order::{Declined, Lying, NodeOrder};
 use anyhow::Result;
 use tokio::runtime::Builder;
 
+use crate::liar::Liar;
 use crate::orders::Orders;
 use crate::{logs, system};
 
-pub(crate) fn run(config: &Path) -> Result<()> {
+pub(crate) fn run(config: &Path, lying: Option<Lying>) -> Result<()> {
     logs::report()?;
     let metrics = system::with_racing_clock(aegis_api::metrics::install)?;
     aegis_files::open_files::raise_limit()?;
@@ -23,9 +24,17 @@ pub(crate) fn run(config: &Path) -> Result<()> {
     let core = Builder::new_current_thread().enable_all().build()?;
     let edge = Builder::new_multi_thread().enable_all().build()?;
     let declined = Arc::<Mutex<Declined>>::default();
-    let admitting = |honest| -> Arc<dyn Admission> {
-        let declined = Arc::clone(&declined);
-        Arc::new(LyingAdmission { honest, declined })
+    let key = config
+        .committee
+        .key
+        .as_deref()
+        .map(aegis_files::secret::read_key)
+        .transpose()?;
+    let liar =
+        lying.map(|lying| Liar::new(config.node.id, key.expect("the liar has a key"), lying));
+    let conduct = OrderedConduct {
+        declined: Arc::clone(&declined),
+        liar,
     };
     core.block_on(async {
         let orders = Orders::listen(config.peers.listen.ip()).await?;
@@ -35,7 +44,7 @@ pub(crate) fn run(config: &Path) -> Result<()> {
             metrics,
             None,
             edge.handle(),
-            admitting,
+            &conduct,
         )
         .await?;
         loop {
@@ -62,8 +71,34 @@ pub(crate) fn run(config: &Path) -> Result<()> {
     })
 }
 
+struct OrderedConduct {
+    declined: Arc<Mutex<Declined>>,
+    liar: Option<Liar>,
+}
+
+impl NodeConduct for OrderedConduct {
+    fn admission(&self, honest: Arc<dyn Admission>) -> Arc<dyn Admission> {
+        Arc::new(LyingAdmission {
+            honest,
+            declined: Arc::clone(&self.declined),
+        })
+    }
+
+    fn peers(&self, honest: Peers) -> Peers {
+        self.liar
+            .iter()
+            .fold(honest, |honest, liar| liar.peers(honest))
+    }
+
+    fn service(&self, honest: Arc<dyn PeerService>) -> Arc<dyn PeerService> {
+        self.liar
+            .iter()
+            .fold(honest, |honest, liar| liar.service(honest))
+    }
+}
+
 struct LyingAdmission {
-    honest: Arc<AdmissionControl>,
+    honest: Arc<dyn Admission>,
     declined: Arc<Mutex<Declined>>,
 }
 
@@ -89,11 +124,19 @@ impl LyingAdmission {
 }
 
 impl Admission for LyingAdmission {
-    fn admit(&self, from: NodeId, payload: &[u8]) -> Result<(), Decline> {
+    fn admit(&self, from: NodeId, payload: &[u8], credential: &[u8]) -> Result<(), Decline> {
         if self.declines(payload) {
             return Err(Decline::Busy);
         }
-        self.honest.admit(from, payload)
+        self.honest.admit(from, payload, credential)
+    }
+
+    fn forwards_credentials(&self) -> bool {
+        self.honest.forwards_credentials()
+    }
+
+    fn doubts_learners(&self) -> bool {
+        self.honest.doubts_learners()
     }
 
     fn is_false(&self, payload: &[u8]) -> bool {

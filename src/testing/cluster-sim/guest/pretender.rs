@@ -5,7 +5,6 @@ use std::path::Path;
 use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
-use aegis_committee::{MESSAGES, NOTICES};
 use aegis_config::Config;
 use aegis_peers::{
     ClusterId, Credentials, Endpoint, FrameStream, Incarnation, Membership, NodeId, Peer,
@@ -13,7 +12,7 @@ use aegis_peers::{
     StoreId,
 };
 use aegis_simulation::order::{Answers, Called, PretenderOrder, Requests};
-use aegis_simulation::pretender::{APPEND, BARRIER, BUSY, FORWARD, V1, encode};
+use aegis_simulation::pretender::{BARRIER, BUSY, FORWARD, V1, encode};
 use aegis_storage::{Store, StoreOptions};
 use anyhow::{Context as _, Result};
 use bytes::Bytes;
@@ -92,7 +91,7 @@ fn node(id: u64) -> NodeId {
 }
 
 fn named(path: &str) -> Result<PeerMethod> {
-    let mut methods = [APPEND, FORWARD, MESSAGES, NOTICES].into_iter();
+    let mut methods = aegis_node::peer_methods();
     let found = methods.find(|method| method.path() == path);
     found.with_context(|| format!("nodes have no method {path}"))
 }
@@ -146,7 +145,14 @@ impl PeerService for FalseLeader {
         let (from, answers) = (from.node_id.get(), *self.answers.lock().unwrap());
         let mut requests = self.requests.lock().unwrap();
         if method.path() == FORWARD.path() {
-            let (_, entries) = postcard::from_bytes::<(u8, Vec<Vec<u8>>)>(&body).unwrap();
+            let entries: Vec<Vec<u8>> = match body[0] {
+                V1 => postcard::from_bytes(&body[1..]).unwrap(),
+                _ => postcard::from_bytes::<Vec<(_, &[u8])>>(&body[1..])
+                    .unwrap()
+                    .into_iter()
+                    .map(|(entry, _)| entry)
+                    .collect(),
+            };
             let answer = encode(&(V1, vec![BUSY; entries.len()])).into();
             let sent = entries.into_iter().map(|entry| (from, entry));
             requests.forwarded.extend(sent);

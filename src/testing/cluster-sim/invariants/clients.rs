@@ -1,6 +1,6 @@
-//! Records the clients' writes and their acknowledgements. Invariant 4 is checked on each read.
+//! Records the clients' writes and their acknowledgements. Invariants 4, 13 and 14 are checked on their answers.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Invariant;
 use crate::fact::{Ballot, Fact};
@@ -12,6 +12,8 @@ pub struct ClientHistory {
     /// Each ballot with the time at which it was sent.
     pub sent: Vec<(u64, Ballot)>,
     pub acknowledged: Vec<Ballot>,
+    pub reads: Vec<Vec<Ballot>>,
+    pub used: BTreeSet<String>,
     /// For votes in the club: whether they must be approved.
     pub foreseen: BTreeMap<String, bool>,
     /// The proposals whose rounds `aegis cluster correct-time` has said to repeat.
@@ -29,11 +31,12 @@ impl ClientHistory {
             Fact::Foreseen {
                 proposal,
                 is_approved,
-            } => {
+            } if trusts_raft => {
                 self.foreseen.insert(proposal.clone(), *is_approved);
             }
             Fact::Read {
                 after,
+                after_reads,
                 proposal,
                 ballots,
             } if trusts_raft => {
@@ -41,6 +44,32 @@ impl ClientHistory {
                 Invariant::LinearizableReads.require(missing.is_none(), || {
                     format!("a read lacks {}", missing.unwrap())
                 });
+                for earlier in self.reads[..*after_reads]
+                    .iter()
+                    .flatten()
+                    .filter(|it| it.proposal == *proposal)
+                {
+                    Invariant::LinearizableReads
+                        .require(ballots.iter().any(|it| earlier.shows(it)), || {
+                            format!("a read lacks {earlier}, which an earlier read has shown")
+                        });
+                }
+                self.reads.push(ballots.clone());
+            }
+            Fact::Used(approval) if trusts_raft => Invariant::UsedOnce
+                .require(self.used.insert(approval.clone()), || {
+                    format!("{approval} is used twice")
+                }),
+            Fact::Followed { seen, stored }
+                if trusts_raft && !seen.is_empty() && !stored.is_empty() =>
+            {
+                let missed = stored
+                    .iter()
+                    .find(|it| Some(*it) < seen.last() && !seen.contains(it));
+                Invariant::NoGap
+                    .require(missed.is_none() && seen.is_sorted_by(|a, b| a < b), || {
+                        format!("{missed:?} is missing, or an event is repeated: {seen:?}")
+                    });
             }
             _ => {}
         }

@@ -7,6 +7,7 @@ mod clients;
 mod log;
 mod signatures;
 
+use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 
@@ -19,8 +20,13 @@ use crate::world::Host;
 /// A clock that is this close to the true time is right.
 pub const CLOCK_ERROR_MAX_MS: u64 = 1_000;
 
-/// Raft trusts its members, so the first four apply only until a node lies, except that no node skips an entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+thread_local! {
+    static TESTED: RefCell<BTreeMap<Invariant, u64>> = RefCell::default();
+}
+
+/// Raft trusts its voters. So the first four and the last two apply only until a voter tells a lie that can fork the log,
+/// except that no node skips an entry.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Invariant {
     OneLog = 1,
     SameTables,
@@ -34,6 +40,8 @@ pub enum Invariant {
     KeyKept,
     OrdersKept,
     Durable,
+    UsedOnce,
+    NoGap,
 }
 
 impl fmt::Display for Invariant {
@@ -42,7 +50,9 @@ impl fmt::Display for Invariant {
             Self::OneLog => "a term has one leader, and a committed entry never changes",
             Self::SameTables => "nodes at the same index have the same tables",
             Self::NothingLost => "an acknowledged write is never lost, and takes effect once",
-            Self::LinearizableReads => "a read sees every write that was acknowledged before it",
+            Self::LinearizableReads => {
+                "a read sees every write that was acknowledged or read before it"
+            }
             Self::OneSignature => "an honest seat signs one value for a slot, and one history",
             Self::OneResult => "a round has at most one certified result, and it is right",
             Self::BallotsCount => {
@@ -57,14 +67,26 @@ impl fmt::Display for Invariant {
                 "an export succeeds, and the orders to erase and delete are carried out"
             }
             Self::Durable => "a vote is on disk before it counts",
+            Self::UsedOnce => "an approval is used once",
+            Self::NoGap => "a client gets every event, once and in order",
         };
         write!(f, "invariant {} ({sentence})", *self as u8)
     }
 }
 
 impl Invariant {
+    pub const COUNT: usize = Self::NoGap as usize;
+
+    /// Returns how often this thread has tested each invariant since the last call.
+    #[must_use]
+    pub fn take_counts() -> BTreeMap<Self, u64> {
+        TESTED.take()
+    }
+
+    /// This counts as a test, so call it only where the invariant could fail.
     #[track_caller]
     pub fn require(self, holds: bool, detail: impl FnOnce() -> String) {
+        TESTED.with_borrow_mut(|tested| *tested.entry(self).or_default() += 1);
         assert!(holds, "{self} is violated: {}", detail());
     }
 }
@@ -72,6 +94,9 @@ impl Invariant {
 #[derive(Default)]
 pub struct Invariants {
     liars: BTreeSet<Host>,
+    /// The nodes that have no vote during the whole run.
+    pub learners: BTreeSet<Host>,
+    may_have_forked: bool,
     /// The nodes whose clocks were wrong at some time.
     wrong_clocks: BTreeSet<Host>,
     distrusted: BTreeSet<Host>,
@@ -85,7 +110,17 @@ pub struct Invariants {
 
 impl Invariants {
     pub fn add_liar(&mut self, node: Host) {
+        self.may_have_forked |= !self.learners.contains(&node);
         self.liars.insert(node);
+    }
+
+    /// Adds a liar that follows Raft's protocol.
+    pub(crate) fn add_liar_within_raft(&mut self, node: Host) {
+        self.liars.insert(node);
+    }
+
+    pub(crate) const fn trusts_raft(&self) -> bool {
+        !self.may_have_forked
     }
 
     #[must_use]
@@ -115,17 +150,16 @@ impl Invariants {
 
     /// `clock_ms` is the wall clock of the host.
     pub(crate) fn check(&mut self, host: Host, clock_ms: u64, fact: &Fact) {
-        let trusts_raft = self.liars.is_empty();
+        let (trusts_raft, is_honest) = (self.trusts_raft(), !self.liars.contains(&host));
         let Fact::Logged(line) = fact else {
             return self.clients.check(clock_ms, fact, trusts_raft);
         };
         if line.message == "leader changed" {
             self.last_leader = line.optional("leader").or(self.last_leader);
         }
-        if trusts_raft {
+        if trusts_raft && is_honest {
             self.log.check(host, line);
         }
-        let is_honest = !self.liars.contains(&host);
         self.signatures.check(host, is_honest, clock_ms, line);
         self.check_gaps(host, line);
         self.check_health(host, line);

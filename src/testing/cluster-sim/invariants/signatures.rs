@@ -46,6 +46,7 @@ struct Commits {
 pub struct Signatures {
     /// The digest that each honest seat has signed for a slot.
     signed: BTreeMap<(u8, Slot), (Host, String)>,
+    epochs: BTreeMap<(u64, u64), (Host, u64)>,
     commits: BTreeMap<(Slot, String), Commits>,
     results: BTreeMap<Round, (Host, String)>,
     /// True once a founding has begun. Its committee may give a round a second result.
@@ -81,6 +82,15 @@ impl Signatures {
         let Some(text) = line.optional::<String>("statement") else {
             return;
         };
+        if is_honest && !self.may_be_founded {
+            let seen = ((slot.incarnation, slot.sequence), node, slot.epoch);
+            require_same(
+                Invariant::OneSignature,
+                &mut self.epochs,
+                "the committee of closing",
+                seen,
+            );
+        }
         let commits = self.commits.entry((slot, text.clone())).or_default();
         if !commits.seats.insert(seat) {
             return;

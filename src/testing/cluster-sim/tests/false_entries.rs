@@ -117,7 +117,14 @@ fn commands(cluster: &mut Cluster, terms: &BallotTerms) -> Vec<Command> {
 
 #[test]
 fn no_kind_of_entry_from_a_lying_voter_changes_a_result() {
+    assert!(forward_all(7) > 150);
+    assert!(forward_all(8) < 20);
+}
+
+/// Returns the number of entries that have reached the ledger.
+fn forward_all(level: u32) -> u32 {
     let mut cluster = Cluster::with_committee();
+    cluster.hold_at_level(level);
     let terms = vote_of_an_hour(&mut cluster);
     let liar = Pretender::replace(&mut cluster, 3);
     let (term, commands) = (liar.last.0, commands(&mut cluster, &terms));
@@ -145,10 +152,6 @@ fn no_kind_of_entry_from_a_lying_voter_changes_a_result() {
             }
         }
     }
-    assert!(
-        applied > 150,
-        "only {applied} entries have reached the ledger"
-    );
 
     for voter in 3..=AGENTS {
         cluster.vote(2, &terms, voter, "against").is(201);
@@ -159,6 +162,7 @@ fn no_kind_of_entry_from_a_lying_voter_changes_a_result() {
         (Outcome::Rejected, u64::from(AGENTS), 1)
     );
     assert_tables_agree(&mut cluster);
+    applied
 }
 
 #[test]

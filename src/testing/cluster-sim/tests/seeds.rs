@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use aegis_simulation::faults::Fault;
+use aegis_simulation::invariants::Invariant;
 use aegis_simulation::lies::Lie;
 use aegis_simulation::plan::Plan;
 use aegis_simulation::run::Run;
@@ -60,6 +61,46 @@ fn the_invariants_hold_for_some_seeds() {
 }
 
 #[test]
+fn two_runs_really_test_every_invariant() {
+    trace(
+        Plan {
+            inspects_disks: true,
+            pause_ms_max: 2_000,
+            ..calm_plan(1)
+        },
+        25,
+    );
+    trace(
+        Plan {
+            rotated: Some(2),
+            deletes: true,
+            ..calm_plan(1)
+        },
+        5,
+    );
+    let tested = Invariant::take_counts();
+    assert_eq!(tested.len(), Invariant::COUNT, "{tested:?}");
+}
+
+#[test]
+fn the_unscripted_liar_uses_every_method_as_a_voter_a_witness_and_a_standby() {
+    for suspect in [1, 4, 5] {
+        let trace = trace(
+            Plan {
+                suspect,
+                unscripted: Some(300),
+                kept_entries: 20,
+                ..calm_plan(suspect)
+            },
+            20,
+        );
+        for path in aegis_node::peer_methods().map(|method| method.path()) {
+            assert!(trace.contains(&format!("lies: Request {path} ")), "{path}");
+        }
+    }
+}
+
+#[test]
 fn members_leave_before_and_after_the_ballots_of_their_delegates() {
     for has_committee in [true, false] {
         let plan = Plan {
@@ -84,7 +125,7 @@ fn ballots_and_a_space_are_deleted_during_crashes_and_again_after_a_restore() {
         ..calm_plan(1)
     };
     let trace = trace(plan, 15);
-    for line in ["Waiting begins", "PowerLoss begins", "aegis restore"] {
+    for line in ["Waiting begins", "PowerLoss begins", " restore saved-"] {
         assert!(trace.contains(line), "there is no line with `{line}`");
     }
 }

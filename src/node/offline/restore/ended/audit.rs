@@ -19,7 +19,7 @@ use super::rights::{
 use crate::offline::restore::proposals::cancel;
 
 /// The kinds of the cluster's own entries whose loss gives nobody a right.
-const OWN_HISTORY: [&str; 13] = [
+const OWN_HISTORY: [&str; 19] = [
     "tick",
     "restored",
     "raise_level",
@@ -33,6 +33,12 @@ const OWN_HISTORY: [&str; 13] = [
     "compensation",
     "closing",
     "post_quantum",
+    "add_node",
+    "promote_node",
+    "move_node",
+    "remove_node",
+    "replace_voter",
+    "record_node_role",
 ];
 
 /// The kinds of commands that change delegations.

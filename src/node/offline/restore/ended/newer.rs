@@ -71,10 +71,13 @@ impl LaterState {
             self.tables.insert(table, key, value);
         }
         let is_new = match before.get(table, key)? {
-            // After a restore, another closing can have the same ordinal.
+            // After a restore or a fork, another row can have the same key.
             Some(saved) if table == Table::Closings => {
-                ClosingRecord::decode(&saved)?.index != ClosingRecord::decode(value)?.index
+                let gist =
+                    |row| ClosingRecord::decode(row).map(|it| (it.index, it.proposal, it.at));
+                gist(&saved)? != gist(value)?
             }
+            Some(saved) if table == Table::Audit => *saved != *value,
             saved => saved.is_none(),
         };
         if let Some(kind) = counted.filter(|_| is_new) {

@@ -1,0 +1,157 @@
+//! Finds the damage that a dishonest node has done: a fork, an unreadable entry, or a takeover.
+//!
+//! The usual findings would mislead here: the nodes of one history look cut off to those of the other.
+
+use aegis_answers::RemedyCommand;
+use aegis_answers::node::{Alarm, NodeReading};
+use aegis_crypto::SeatCount;
+use aegis_language::t;
+
+use super::members::replacement;
+use super::{Diagnosis, Examination, Finding};
+use crate::cluster::ClusterHealth;
+
+const FORKED: &str = "history_forked";
+const UNREADABLE: &str = "entry_unreadable";
+
+/// A liar is one of several causes of these findings.
+const SYMPTOMS: [&str; 4] = [
+    "no_leader",
+    "tables_differ",
+    "tables_unconfirmed",
+    "uncertified",
+];
+
+fn restore() -> String {
+    format!(
+        "stop all nodes, run {}, with --through if they are on other machines, and start them",
+        RemedyCommand::RestoreFromNodes
+    )
+}
+
+/// Adds the remedy for a liar to the first finding that one can have caused.
+pub(super) fn add_last_resort(findings: &mut [Finding]) {
+    if let Some(finding) = findings.iter_mut().find(|it| SYMPTOMS.contains(&&*it.code)) {
+        finding.remedy += &format!(
+            ". If a node has lied, and the others cannot go on: {}",
+            restore()
+        );
+    }
+}
+
+/// Returns `None` unless a node reports such damage. `outsiders` are nodes that answer, but are no members any more.
+#[must_use]
+pub fn diagnose_liar(examined: &Examination<'_>, outsiders: &[NodeReading]) -> Option<Diagnosis> {
+    let raising = |codes: &[&str]| -> Vec<(&NodeReading, &Alarm)> {
+        let nodes = examined.nodes.iter().chain(outsiders);
+        nodes
+            .filter_map(|node| {
+                Some((
+                    node,
+                    node.alarms.iter().find(|it| codes.contains(&&*it.code))?,
+                ))
+            })
+            .collect()
+    };
+    let (mut hit, ousted) = (
+        raising(&[FORKED, UNREADABLE]),
+        raising(&["vote_lost", "node_removed"]),
+    );
+    hit.retain(|(node, _)| outsiders.iter().all(|it| it.id != node.id));
+    let voters = Vec::from_iter(examined.status.members.iter().filter(|it| it.votes()));
+    // Without a committee, an operator may well shrink a cluster to one node.
+    let is_unusual =
+        examined.committee.is_some() || ousted.iter().any(|(_, alarm)| alarm.code == "vote_lost");
+    let finding = if let ([only], 2.., true) = (&voters[..], ousted.len(), is_unusual) {
+        hit.extend(ousted);
+        Finding::new(
+            "taken_over",
+            format!("{} has become the only voting node", only.name),
+            format!("unless you have ordered that, {}", restore()),
+        )
+    } else {
+        of_damaged(examined, &hit)?
+    };
+    let alarms = hit.iter().map(|(node, alarm)| {
+        Finding::new(
+            &alarm.code,
+            alarm.problem(),
+            "keep its data folder until the cluster works again",
+        )
+        .on(&node.name)
+        .since(alarm.since)
+    });
+    let detail = t!("cluster-fork-detail");
+    let headline = match &*finding.code {
+        FORKED => t!("cluster-forked"),
+        _ => detail.clone(),
+    };
+    Some(Diagnosis {
+        health: ClusterHealth {
+            is_good: false,
+            headline,
+            detail_without_options: detail.clone(),
+            detail,
+        },
+        findings: [finding].into_iter().chain(alarms).collect(),
+    })
+}
+
+fn of_damaged(examined: &Examination<'_>, hit: &[(&NodeReading, &Alarm)]) -> Option<Finding> {
+    let (code, mut problem) = match hit.iter().any(|(_, alarm)| alarm.code == FORKED) {
+        true => (
+            FORKED,
+            "a node has lied, or was set back to an older copy of its data".to_owned(),
+        ),
+        // The alarm itself advises an upgrade.
+        false if hit.is_empty() || examined.versions().is_some() => return None,
+        false => (
+            UNREADABLE,
+            "a leader has written an entry that nodes cannot read".to_owned(),
+        ),
+    };
+    for silent in examined
+        .status
+        .members
+        .iter()
+        .filter(|it| examined.reading(it).is_none())
+    {
+        problem += &format!(
+            "; {} does not answer and may know more, so start it first",
+            silent.name
+        );
+    }
+    let is_sound =
+        |id| examined.nodes.iter().any(|it| it.id == id) && hit.iter().all(|(it, _)| it.id != id);
+    if !can_go_on(examined, is_sound) {
+        return Some(Finding::new(code, problem, restore()));
+    }
+    let steps = (0..).zip(hit).map(|(turn, (node, _))| {
+        format!(
+            "stop {}, {}",
+            node.name,
+            replacement(node.id, examined.unused_id.map(|id| id + turn))
+        )
+    });
+    Some(Finding::new(
+        code,
+        problem,
+        format!(
+            "the other nodes can go on: {}",
+            Vec::from_iter(steps).join("; then ")
+        ),
+    ))
+}
+
+/// Returns true if the sound nodes can elect a leader and certify decisions, which a replacement needs. The others then
+/// have no certificate of their own.
+fn can_go_on(examined: &Examination<'_>, is_sound: impl Fn(u64) -> bool) -> bool {
+    let voters = examined.status.members.iter().filter(|it| it.votes());
+    let seats = examined.committee.iter().flat_map(|it| &it.members);
+    let signing = seats
+        .clone()
+        .filter(|seat| seat.node.is_some_and(|node| is_sound(node.0)));
+    let quorum = SeatCount::new(seats.count()).map_or(0, SeatCount::quorum);
+    2 * voters.clone().filter(|it| is_sound(it.id.0)).count() > voters.count()
+        && signing.count() >= usize::from(quorum)
+}
