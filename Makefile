@@ -106,8 +106,8 @@ types: ## Write clients/js/types from the JavaScript client
 	tests/clients/node_modules/.bin/tsc --project clients/js
 
 .PHONY: reference
-reference: deps ## Write docs/reference/commands from the help texts
-	scripts/cargo test $(DEV) --lib -- --ignored write_the_command_reference
+reference: deps ## Write the reference of commands, events and errors in docs/reference
+	scripts/cargo test $(DEV) --lib -- --ignored write_the_reference
 
 .PHONY: bundles
 bundles: ## Write src/extensions/web/bundles from the scripts of the pages and the JavaScript client

@@ -26,7 +26,7 @@ BOTH_CLIENTS = """
 """
 SHELL_EXAMPLES = """
     committee::signers:: extensions::examples:: operations::disasters:: operations::guide::
-    operations::outputs::
+    operations::help:: operations::outputs:: committee::trial:: project::demo::
 """
 
 # These are the tools of scripts/deps, each with the tests that are skipped without it.
@@ -37,8 +37,8 @@ TOOLS = {
         the_script_accepts_every_rendering""",
     "curl": SHELL_EXAMPLES + """
         backups::a_backup_is_recorded_over_http extensions::consent:: extensions::enrolment:: extensions::safe::
-        extensions::seal:: operations::exports:: operations::own_keys:: project::compose:: project::demo::
-        packaging::the_units_work committee::trial::""",
+        extensions::seal:: operations::exports:: operations::own_keys:: project::compose::
+        packaging::the_units_work""",
     "faketime": """
         extensions::board_elections:: extensions::draft_nodes:: extensions::mirrors:: extensions::notify::
         extensions::receipts:: extensions::standing:: operations::clocks:: operations::doctor::
@@ -47,7 +47,7 @@ TOOLS = {
     "firefox": "pages::a_newcomer_votes_in_firefox",
     "haproxy": "operations::proxy::",
     "ip": """
-        storage::disk_full:: operations::disasters:: operations::disk:: operations::doctor::
+        storage::disk_full:: operations::help:: operations::disasters:: operations::disk:: operations::doctor::
         operations::emergencies:: operations::erasures:: operations::everything:: operations::guide::
         operations::zones:: project::compose:: project::installer:: packaging::the_units_work""",
     "iptables": "cluster::partitions:: operations::life::",

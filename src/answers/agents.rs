@@ -61,7 +61,7 @@ impl From<AgentReceipt> for AgentRegistered {
     }
 }
 
-/// The result of registering one agent of a batch.
+/// The result of registering one agent of a batch. If it was refused, this is a problem document.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct AgentResult {
     /// The HTTP status that a single registration of this agent would have returned.

@@ -6,6 +6,8 @@ use aegis_ledger::{
 };
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de};
 use serde_json::value::RawValue;
+use utoipa::openapi::{Ref, RefOr, Schema};
+use utoipa::{PartialSchema as _, ToSchema as _};
 
 use crate::path::{ApiPath, Raw};
 use crate::proposals::ProposalCore;
@@ -24,19 +26,71 @@ pub struct PublishedEvent {
     pub details: EventDetails,
 }
 
+/// A type of event, for the API's reference.
+pub struct EventDescription {
+    pub name: &'static str,
+    pub schema_name: &'static str,
+    pub meaning: &'static str,
+    /// The fields besides those that all events have.
+    pub fields: Vec<(&'static str, RefOr<Schema>)>,
+}
+
+trait EventField {
+    fn field_schema() -> RefOr<Schema> {
+        String::schema()
+    }
+}
+
+impl<T> EventField for Text<T> {}
+impl<T> EventField for Extensible<T> {}
+impl EventField for AgentId {}
+impl EventField for Digest {}
+impl EventField for Kid {}
+impl EventField for Name {}
+impl EventField for String {}
+impl EventField for Time {}
+
+impl EventField for bool {
+    fn field_schema() -> RefOr<Schema> {
+        Self::schema()
+    }
+}
+
+impl EventField for u64 {
+    fn field_schema() -> RefOr<Schema> {
+        Self::schema()
+    }
+}
+
+impl EventField for Box<ProposalCore> {
+    fn field_schema() -> RefOr<Schema> {
+        Ref::from_schema_name(ProposalCore::name()).into()
+    }
+}
+
 /// Declares each type of event with its name in JSON and its fields.
 macro_rules! events {
-    ($($(#[$doc:meta])+ $variant:ident = $name:literal { $($field:ident: $type:ty,)+ })+) => {
+    ($(#[doc = $doc:literal] $variant:ident = $name:literal { $($field:ident: $type:ty,)+ })+) => {
         /// What has happened.
         #[derive(Clone, Debug, Serialize)]
         #[serde(untagged)]
         pub enum EventDetails {
-            $($(#[$doc])+ $variant { $($field: $type,)+ },)+
+            $(#[doc = $doc] $variant { $($field: $type,)+ },)+
             /// An event of a newer node, with a type that this version does not know.
             Unknown {
                 #[serde(skip)]
                 name: String,
             },
+        }
+
+        #[must_use]
+        pub fn event_types() -> Vec<EventDescription> {
+            vec![$(EventDescription {
+                name: $name,
+                schema_name: concat!(stringify!($variant), "Event"),
+                meaning: $doc.trim(),
+                fields: vec![$((stringify!($field), <$type>::field_schema()),)+],
+            },)+]
         }
 
         impl EventDetails {

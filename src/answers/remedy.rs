@@ -101,14 +101,14 @@ impl RemedyCommand<'_> {
                     Self::DIR
                 )
             }
-            Self::Autopilot => "aegis autopilot".to_owned(),
+            Self::Autopilot => "aegis cluster autopilot".to_owned(),
             Self::CommitteeStatus => "aegis committee status".to_owned(),
             Self::CorrectTime => "aegis cluster correct-time".to_owned(),
             Self::ExamineNode => "aegis doctor --config node.toml".to_owned(),
             Self::Found { epoch: 1 } => "aegis committee found --out founding.json".to_owned(),
             // The files of earlier foundings must be kept.
             Self::Found { epoch } => format!("aegis committee found --out founding-{epoch}.json"),
-            Self::ListHalted => "aegis proposals list --status halted".to_owned(),
+            Self::ListHalted => "aegis proposal list --status halted".to_owned(),
             Self::RaiseLevel { without } => {
                 let without: Vec<_> = without.iter().map(u64::to_string).collect();
                 format!("aegis cluster level raise --without {}", without.join(","))
@@ -127,8 +127,8 @@ impl RemedyCommand<'_> {
             }
             Self::RestoreSurvivor { id } => format!("aegis restore --survivor {id}"),
             Self::RestoreFromNodes => "aegis restore --from-nodes".to_owned(),
-            Self::NameDeciders => "aegis act name-deciders AGENTS".to_owned(),
-            Self::Resume => "aegis act resume PROPOSAL".to_owned(),
+            Self::NameDeciders => "aegis cluster name-deciders AGENTS".to_owned(),
+            Self::Resume => "aegis proposal resume PROPOSAL".to_owned(),
             Self::SaveSnapshot => "aegis snapshot save --into .".to_owned(),
             Self::Status => "aegis status".to_owned(),
             Self::Trust { id } => format!("aegis committee trust {id}"),

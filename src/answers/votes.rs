@@ -20,6 +20,15 @@ use crate::proposals::Proposal;
 use crate::values::{Decimal, Extensible, Text, Time};
 use crate::{page, schema};
 
+/// The shell commands of a first vote with `aegis dev`.
+pub const FIRST_VOTE: &str = r#"P=$(curl -s $API/proposals -H "$ADMIN" --json '{"title":"Lunch","open":true,"electorate":["demo-1"],"voting_period_s":3600}' | jq -r .proposal_id)
+curl -s $API/proposals/$P/ballot --json '{"agent":"demo-1","vote":"for"}' | jq -j .to_sign >ballot
+S=$(openssl pkeyutl -sign -rawin -inkey demo-1.pem -in ballot | basenc --base64url -w0 | tr -d =)
+curl -s $API/votes --json '{"signature":"'$(cat ballot).$S'"}' | jq .
+curl -s "$API/proposals/$P/results?wait=30s" | jq .outcome
+"#;
+
+pub const WRITE: ApiPath<BallotToSign> = ApiPath::new("/proposals/{id}/ballot");
 pub const CAST: ApiPath<VoteRecorded> = ApiPath::new("/votes");
 pub const CAST_BATCH: ApiPath<VoteResults> = ApiPath::new("/votes/batch");
 pub const READ: ApiPath<VoteEntry> = ApiPath::new("/votes/{id}");
@@ -49,6 +58,13 @@ pub struct Vote<'a> {
     pub signature: String,
 }
 
+/// A ballot that lacks only its signature.
+#[derive(Clone, Debug, Serialize, ToSchema)]
+pub struct BallotToSign {
+    /// The header and the claims of a compact JWS. Append a dot and the Ed25519 signature of this text, in base64url without padding.
+    pub to_sign: String,
+}
+
 /// A recorded ballot.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct VoteRecorded {
@@ -61,6 +77,9 @@ pub struct VoteRecorded {
     /// When the ballot was recorded.
     #[schema(value_type = String, format = DateTime)]
     pub timestamp: Time,
+    /// Present if the ballot is evidence against its voter, because its reason is too short.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,6 +94,7 @@ impl From<&CastReceipt> for VoteRecorded {
             vote_id: Text(receipt.vote),
             status: VoteStatus::Recorded.into(),
             timestamp: Time(receipt.time),
+            warning: None,
         }
     }
 }
@@ -100,7 +120,7 @@ impl VoteResults {
     }
 }
 
-/// The result of one ballot of a batch.
+/// The result of one ballot of a batch. If it was refused, this is a problem document.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
 pub struct VoteResult {
     /// The HTTP status that a request with only this ballot would have returned.
@@ -116,6 +136,9 @@ pub struct VoteResult {
     /// What is wrong and what to do, if the ballot was refused.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub detail: Option<String>,
+    /// Present if the ballot is evidence against its voter, because its reason is too short.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub warning: Option<String>,
 }
 
 /// A recorded ballot.

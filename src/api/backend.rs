@@ -37,11 +37,13 @@ pub trait Backend: Send + Sync + 'static {
     /// Writes an entry to the log and returns once it is applied. A node that does not lead forwards the entry. Every
     /// entry is idempotent (a ballot by its bytes, others by a request key), so the implementation can repeat an entry
     /// with an unknown result until its deadline.
+    ///
+    /// Returns the entry's index too. The answer to a repeated request has an earlier one.
     fn submit(
         &self,
         entry: Entry,
         credential: Credential,
-    ) -> BoxFuture<'_, Result<Answer, SubmitError>>;
+    ) -> BoxFuture<'_, Result<(LogIndex, Answer), SubmitError>>;
 
     /// Like [`submit`](Self::submit), for an entry with ballots that this node has verified.
     fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>>;

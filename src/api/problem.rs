@@ -4,15 +4,15 @@ use std::borrow::Cow;
 use std::fmt;
 use std::time::Duration;
 
-use aegis_answers::Time;
+use aegis_answers::{ProblemDocument, Time};
 use aegis_crypto::JsonError;
 use aegis_drafting::DraftingError;
 use aegis_drafts::DraftRefusal;
 use aegis_explain::ProblemReason;
-use aegis_http::{HttpRefusal, problem_document};
+use aegis_http::{HttpRefusal, problem_document, status_of};
 use aegis_ledger::{
-    ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProposalNo, ProposalRecord, Refusal,
-    RefusalKind, Refused, RequiredTier,
+    ArchiveError, EventPosition, LedgerTime, Level, LogIndex, ProblemCode, ProposalNo,
+    ProposalRecord, Refusal, Refused, RequiredTier,
 };
 use http::header::{RETRY_AFTER, WWW_AUTHENTICATE};
 use http::{HeaderName, HeaderValue, StatusCode};
@@ -24,14 +24,10 @@ use crate::metrics::REFUSALS;
 pub(crate) const NO_COMMITTEE: &str = "this cluster has no committee, so it does not certify decisions; \
     administrators can appoint one with `aegis committee found`";
 
-/// The error code if a decision has no certificate, or none yet.
-pub(crate) const NOT_CERTIFIED: &str = "not_certified";
-
 /// An error that is returned to a client.
 #[derive(Debug)]
 pub struct Problem {
-    status: StatusCode,
-    code: &'static str,
+    code: ProblemCode,
     detail: Cow<'static, str>,
     header: Option<Box<(HeaderName, HeaderValue)>>,
     index: Option<LogIndex>,
@@ -49,13 +45,8 @@ enum ProblemExtension {
 }
 
 impl Problem {
-    pub(crate) fn new(
-        status: StatusCode,
-        code: &'static str,
-        detail: impl Into<Cow<'static, str>>,
-    ) -> Self {
+    pub(crate) fn new(code: ProblemCode, detail: impl Into<Cow<'static, str>>) -> Self {
         Self {
-            status,
             code,
             detail: detail.into(),
             header: None,
@@ -103,11 +94,11 @@ impl Problem {
         self
     }
 
-    pub(crate) const fn status(&self) -> StatusCode {
-        self.status
+    pub(crate) fn status(&self) -> StatusCode {
+        status_of(self.code)
     }
 
-    pub(crate) const fn code(&self) -> &'static str {
+    pub(crate) const fn code(&self) -> ProblemCode {
         self.code
     }
 
@@ -125,12 +116,15 @@ impl Problem {
 
     /// Counts the problem in the metrics. Call this once for each problem that is sent to a client.
     pub(crate) fn count(&self) {
-        REFUSALS.with([("code", self.code)]).increment(1);
+        REFUSALS.with([("code", self.code.as_str())]).increment(1);
     }
 
-    /// The problem document as JSON.
     pub(crate) fn to_json(&self) -> Vec<u8> {
-        let mut body = problem_document(self.status, self.code, self.detail.to_string());
+        serde_json::to_vec(&self.document()).expect("strings and numbers are JSON")
+    }
+
+    pub(crate) fn document(&self) -> ProblemDocument {
+        let mut body = problem_document(self.status(), self.code.as_str(), self.detail.to_string());
         match &self.extension {
             None => {}
             Some(ProblemExtension::LastSeq(seq)) => body.last_seq = Some(*seq),
@@ -145,46 +139,49 @@ impl Problem {
         if let Some(reason) = self.reason.as_deref().cloned() {
             (body.reason, body.arguments) = (Some(reason.reason), reason.arguments);
         }
-        serde_json::to_vec(&body).expect("strings and numbers are JSON")
+        body
     }
 
     pub(crate) fn invalid_query(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::BAD_REQUEST, "invalid_query", detail)
+        Self::new(ProblemCode::InvalidQuery, detail)
     }
 
     pub(crate) fn invalid_header(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::BAD_REQUEST, "invalid_header", detail)
+        Self::new(ProblemCode::InvalidHeader, detail)
     }
 
     pub fn not_found(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::NOT_FOUND, "not_found", detail)
+        Self::new(ProblemCode::NotFound, detail)
     }
 
     /// The router adds the header `Allow`.
     pub(crate) fn method_not_allowed() -> Self {
         let detail = "this route does not support the method; the header `Allow` lists those that it supports";
-        Self::new(StatusCode::METHOD_NOT_ALLOWED, "method_not_allowed", detail)
+        Self::new(ProblemCode::MethodNotAllowed, detail)
     }
 
     pub fn unauthenticated(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::UNAUTHORIZED, "unauthenticated", detail).with_challenge()
+        Self::new(ProblemCode::Unauthenticated, detail).with_challenge()
     }
 
     pub fn forbidden(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::FORBIDDEN, "forbidden", detail)
+        Self::new(ProblemCode::Forbidden, detail)
     }
 
     pub(crate) fn document_too_large(found: usize, max: usize) -> Self {
         let detail = format!(
             "the document has {found} bytes, but the maximum is {max}; white space, escapes and `signature` do not count"
         );
-        Self::new(StatusCode::PAYLOAD_TOO_LARGE, "body_too_large", detail)
+        Self::new(ProblemCode::BodyTooLarge, detail)
     }
 
     pub(crate) fn justification_too_long(found: usize, max: usize) -> Self {
         let detail = format!("`justification` has {found} bytes, but the maximum is {max}");
-        Self::new(StatusCode::PAYLOAD_TOO_LARGE, "body_too_large", detail)
-            .with_reason(ProblemReason::text_too_long("justification", found, max))
+        Self::new(ProblemCode::BodyTooLarge, detail).with_reason(ProblemReason::text_too_long(
+            "justification",
+            found,
+            max,
+        ))
     }
 
     pub(crate) fn invalid_field(field: &str, reason: impl Into<String>) -> Self {
@@ -195,7 +192,7 @@ impl Problem {
     }
 
     pub fn internal(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::INTERNAL_SERVER_ERROR, "internal", detail)
+        Self::new(ProblemCode::Internal, detail)
     }
 
     /// The ledger answered with a receipt that does not match the command. This is a bug in the node.
@@ -212,7 +209,7 @@ impl Problem {
 
     /// There is no certificate. The ledger uses the same code if a step needs a certificate.
     pub(crate) fn not_certified(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::NOT_FOUND, NOT_CERTIFIED, detail)
+        Self::new(ProblemCode::CertificateNotFound, detail)
     }
 
     /// Voting on a proposal has not begun.
@@ -232,7 +229,7 @@ impl Problem {
     pub(crate) fn unknown_space(name: impl fmt::Display) -> Self {
         let detail =
             format!("there is no space {name}; GET /spaces lists the spaces that you may read");
-        Self::new(StatusCode::NOT_FOUND, "unknown_space", detail)
+        Self::new(ProblemCode::UnknownSpace, detail)
     }
 
     pub(crate) fn level_too_low(needed: Level, level: Level) -> Self {
@@ -245,7 +242,7 @@ impl Problem {
                  cannot read this. Upgrade all nodes, then run `aegis cluster level raise`"
             ),
         };
-        Self::new(StatusCode::CONFLICT, "level_too_low", detail)
+        Self::new(ProblemCode::LevelTooLow, detail)
     }
 
     /// The document of a proposal was erased, so its ballots cannot be counted again.
@@ -253,45 +250,46 @@ impl Problem {
         let detail = format!(
             "the text of {proposal} was erased, so there is no bundle of it; its certificate can still be verified"
         );
-        Self::new(StatusCode::GONE, "erased", detail)
+        Self::new(ProblemCode::Erased, detail)
     }
 
     pub(crate) fn unknown_erasure(id: &str) -> Self {
         let detail = format!("there is no order {id}; GET /erasures lists the orders");
-        Self::new(StatusCode::NOT_FOUND, "unknown_erasure", detail)
+        Self::new(ProblemCode::UnknownErasure, detail)
     }
 
     pub(crate) fn no_committee() -> Self {
-        Self::new(StatusCode::NOT_FOUND, "no_committee", NO_COMMITTEE)
+        Self::new(ProblemCode::CommitteeNotFound, NO_COMMITTEE)
     }
 
     pub(crate) fn out_of_range(detail: impl Into<Cow<'static, str>>) -> Self {
-        Self::new(StatusCode::UNPROCESSABLE_ENTITY, "out_of_range", detail)
+        Self::new(ProblemCode::OutOfRange, detail)
     }
 
     fn unavailable(
-        code: &'static str,
+        code: ProblemCode,
         detail: impl Into<Cow<'static, str>>,
         after: Duration,
     ) -> Self {
-        Self::new(StatusCode::SERVICE_UNAVAILABLE, code, detail).retry_after(after)
+        Self::new(code, detail).retry_after(after)
     }
 
     fn no_leader(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
-        Self::unavailable("no_leader", detail, after).with_reason(ProblemReason::no_leader())
+        Self::unavailable(ProblemCode::NoLeader, detail, after)
+            .with_reason(ProblemReason::no_leader())
     }
 
     /// The answer to a ballot that came in time by this node's clock, and too late by the leader's.
     pub(crate) fn closed_early() -> Self {
         let detail = "the leader has ended this vote before its time; validators keep the ballot and can have the \
                       vote repeated, so send it again";
-        Self::unavailable("closed_early", detail, Duration::from_secs(1))
+        Self::unavailable(ProblemCode::ClosedEarly, detail, Duration::from_secs(1))
             .with_reason(ProblemReason::ballot_held())
     }
 
     pub(crate) fn stopping() -> Self {
         let detail = "this node is stopping; send the request to another one";
-        Self::unavailable("stopping", detail, Duration::from_secs(1))
+        Self::unavailable(ProblemCode::Stopping, detail, Duration::from_secs(1))
     }
 
     /// A request from this machine has a `Host` that is not this node. This could be a DNS rebinding attack on a
@@ -299,7 +297,7 @@ impl Problem {
     pub fn foreign_host() -> Self {
         let detail = "the host in the request is not this node; if a proxy on this machine has that name, set it \
                       as `api.public_url`";
-        Self::new(StatusCode::FORBIDDEN, "foreign_host", detail)
+        Self::new(ProblemCode::ForeignHost, detail)
     }
 
     /// The requested events are no longer stored. `oldest` is the position of the oldest stored event.
@@ -308,11 +306,11 @@ impl Problem {
             "the events from this position on are no longer stored; the oldest is {oldest}. Read the state \
              again and continue from there"
         );
-        Self::new(StatusCode::GONE, "history_gone", detail)
+        Self::new(ProblemCode::HistoryGone, detail)
     }
 
     pub fn busy(detail: impl Into<Cow<'static, str>>, after: Duration) -> Self {
-        Self::new(StatusCode::TOO_MANY_REQUESTS, "busy", detail)
+        Self::new(ProblemCode::Busy, detail)
             .retry_after(after)
             .with_reason(ProblemReason::busy())
     }
@@ -328,7 +326,6 @@ impl Problem {
 
 impl From<DraftRefusal> for Problem {
     fn from(refusal: DraftRefusal) -> Self {
-        let status = StatusCode::from_u16(refusal.status()).expect("the rules name valid statuses");
         let reason = match refusal {
             DraftRefusal::NotFound(_) => Some(ProblemReason::draft_not_found()),
             DraftRefusal::Deleted => Some(ProblemReason::draft_deleted()),
@@ -341,7 +338,7 @@ impl From<DraftRefusal> for Problem {
             DraftRefusal::Submitted => Some(ProblemReason::draft_submitted()),
             DraftRefusal::Conflict(_) | DraftRefusal::Invalid(_) => None,
         };
-        Self::new(status, refusal.code(), refusal.to_string()).with_reason(reason)
+        Self::new(refusal.code(), refusal.to_string()).with_reason(reason)
     }
 }
 
@@ -349,19 +346,23 @@ impl From<DraftingError> for Problem {
     fn from(error: DraftingError) -> Self {
         let no_space = |code| {
             let detail = format!("{error}; deleting still works");
-            Self::new(StatusCode::INSUFFICIENT_STORAGE, code, detail)
+            Self::new(code, detail)
         };
         match &error {
             DraftingError::Busy => Self::busy(
                 "too many requests about drafts are waiting; send this one again after a pause",
                 Duration::from_secs(1),
             ),
-            DraftingError::LowSpace => no_space("low_space"),
-            DraftingError::Full { .. } => no_space("drafts_storage_full"),
+            DraftingError::LowSpace => no_space(ProblemCode::LowSpace),
+            DraftingError::Full { .. } => no_space(ProblemCode::DraftsStorageFull),
             _ => {
                 tracing::error!(%error, "a request about drafts failed");
                 let detail = "this node cannot read or write its drafts; send the request again with the same `id`";
-                Self::unavailable("drafts_unavailable", detail, Duration::from_secs(1))
+                Self::unavailable(
+                    ProblemCode::DraftsUnavailable,
+                    detail,
+                    Duration::from_secs(1),
+                )
             }
         }
     }
@@ -369,8 +370,7 @@ impl From<DraftingError> for Problem {
 
 impl From<HttpRefusal> for Problem {
     fn from(refusal: HttpRefusal) -> Self {
-        let (status, code) = refusal.status_and_code();
-        let problem = Self::new(status, code, refusal.to_string());
+        let problem = Self::new(refusal.code(), refusal.to_string());
         match refusal.retry_after() {
             Some(pause) => problem.retry_after(pause),
             None => problem,
@@ -387,14 +387,7 @@ impl From<Refusal> for Problem {
 impl Problem {
     /// Converts a refusal whose reason can be any text, so the problem gets no stable reason.
     pub(crate) fn refused<T: fmt::Display>(refusal: &Refused<T>) -> Self {
-        let status = match refusal.kind() {
-            RefusalKind::NotFound => StatusCode::NOT_FOUND,
-            RefusalKind::Unauthenticated => StatusCode::UNAUTHORIZED,
-            RefusalKind::Forbidden => StatusCode::FORBIDDEN,
-            RefusalKind::Conflict => StatusCode::CONFLICT,
-            RefusalKind::Unprocessable => StatusCode::UNPROCESSABLE_ENTITY,
-        };
-        let mut problem = Self::new(status, refusal.code(), refusal.to_string());
+        let mut problem = Self::new(refusal.problem_code(), refusal.to_string());
         problem.extension = match *refusal {
             Refused::StaleSeq { last, .. } => Some(ProblemExtension::LastSeq(last)),
             Refused::Outranked { seq, .. } => seq.map(ProblemExtension::LastSeq),
@@ -403,7 +396,7 @@ impl Problem {
             )),
             _ => None,
         };
-        if status == StatusCode::UNAUTHORIZED {
+        if problem.status() == StatusCode::UNAUTHORIZED {
             problem.with_challenge()
         } else {
             problem
@@ -413,7 +406,7 @@ impl Problem {
 
 impl From<JsonError> for Problem {
     fn from(error: JsonError) -> Self {
-        Self::new(StatusCode::BAD_REQUEST, "invalid_json", error.to_string())
+        Self::new(ProblemCode::InvalidJson, error.to_string())
     }
 }
 
@@ -437,16 +430,12 @@ impl From<SubmitError> for Problem {
             ),
             SubmitError::Unauthorized => Self::unauthenticated(error.to_string()),
             SubmitError::Forked | SubmitError::FilesLost => Self::no_leader(error.to_string(), REPAIR_RETRY),
-            SubmitError::Unknown => Self::new(
-                StatusCode::GATEWAY_TIMEOUT,
-                "outcome_unknown",
+            SubmitError::Unknown => Self::new(ProblemCode::OutcomeUnknown,
                 "the write may or may not have happened; to find out, send the same signed bytes, or use the \
                  same Idempotency-Key again: the write is never done twice",
             )
             .with_reason(ProblemReason::outcome_unknown()),
-            SubmitError::LowSpace { .. } => Self::new(
-                StatusCode::INSUFFICIENT_STORAGE,
-                "low_space",
+            SubmitError::LowSpace { .. } => Self::new(ProblemCode::LowSpace,
                 format!("{error}; nothing was written. Reads still work, and writes resume when there is space"),
             )
             .retry_after(LOW_SPACE_RETRY),
@@ -494,7 +483,7 @@ impl From<ReadError> for Problem {
                 entries,
                 retry_after,
             } => Self::unavailable(
-                "node_behind",
+                ProblemCode::NodeBehind,
                 format!(
                     "this node must apply {entries} committed entries before it can answer; ask \
                      another node, or ask this one for a stale read"
@@ -519,31 +508,30 @@ impl From<ArchiveError> for Problem {
 
 impl From<ChangeError> for Problem {
     fn from(error: ChangeError) -> Self {
-        let conflict = |code| Self::new(StatusCode::CONFLICT, code, error.to_string());
+        let conflict = |code| Self::new(code, error.to_string());
         match &error {
             ChangeError::UnknownMember { .. } => {
-                Self::new(StatusCode::NOT_FOUND, "unknown_member", error.to_string())
+                Self::new(ProblemCode::UnknownMember, error.to_string())
             }
-            ChangeError::AlreadyMember { .. } => conflict("already_member"),
-            ChangeError::WrongRole { .. } => conflict("wrong_role"),
-            ChangeError::LastVoter { .. } => conflict("last_voter"),
-            ChangeError::Lagging { .. } => conflict("lagging").retry_after(CHANGE_RETRY),
-            ChangeError::Unreachable { .. } => conflict("unreachable"),
-            ChangeError::KeptBack { .. } => conflict("level_kept_back"),
-            ChangeError::LacksSpace { .. } => conflict("low_space"),
-            ChangeError::InProgress => conflict("change_in_progress").retry_after(CHANGE_RETRY),
-            ChangeError::Invalid { reason } => Self::new(
-                StatusCode::UNPROCESSABLE_ENTITY,
-                "invalid_member",
-                reason.clone(),
-            ),
+            ChangeError::AlreadyMember { .. } => conflict(ProblemCode::AlreadyMember),
+            ChangeError::WrongRole { .. } => conflict(ProblemCode::WrongRole),
+            ChangeError::LastVoter { .. } => conflict(ProblemCode::LastVoter),
+            ChangeError::Lagging { .. } => conflict(ProblemCode::Lagging).retry_after(CHANGE_RETRY),
+            ChangeError::Unreachable { .. } => conflict(ProblemCode::Unreachable),
+            ChangeError::KeptBack { .. } => conflict(ProblemCode::LevelKeptBack),
+            ChangeError::LacksSpace { .. } => conflict(ProblemCode::MemberLacksSpace),
+            ChangeError::InProgress => {
+                conflict(ProblemCode::ChangeInProgress).retry_after(CHANGE_RETRY)
+            }
+            ChangeError::Invalid { reason } => {
+                Self::new(ProblemCode::InvalidMember, reason.clone())
+            }
             ChangeError::NoLeader { retry_after } => Self::no_leader(
                 "no leader accepted the change, and nothing changed; send it again",
                 *retry_after,
             ),
             ChangeError::TimedOut { .. } => Self::new(
-                StatusCode::GATEWAY_TIMEOUT,
-                "change_timed_out",
+                ProblemCode::ChangeTimedOut,
                 format!("{error}; it may still happen. GET /status shows the result"),
             ),
             ChangeError::Unauthorized => Self::unauthenticated(error.to_string()),

@@ -8,6 +8,7 @@ pub(crate) mod approval_rules;
 pub(crate) mod approvals;
 pub(crate) mod audit;
 mod backups;
+mod ballot_text;
 mod bundle;
 pub(crate) mod certified;
 pub(crate) mod cluster;
@@ -19,6 +20,7 @@ mod drafting;
 pub(crate) mod erasures;
 pub(crate) mod events;
 pub(crate) mod governance;
+mod groups;
 pub(crate) mod invitations;
 mod long_poll;
 mod looks;
@@ -30,6 +32,7 @@ mod parameters;
 mod people;
 mod post_quantum;
 pub(crate) mod proposals;
+mod reference;
 pub(crate) mod results;
 pub(crate) mod rounds;
 pub(crate) mod search;
@@ -109,6 +112,7 @@ pub(crate) fn table() -> Vec<Route> {
         ),
         get(answers::spaces::OF_CALLER, handler!(spaces::of_caller)),
         get(answers::proposals::BALLOT, handler!(proposals::ballot)),
+        post(answers::votes::WRITE, text, handler!(ballot_text::write)),
         get(answers::proposals::TERMS, handler!(proposals::terms)),
         get(answers::proposals::VOTING, handler!(proposals::voting)),
         get(
@@ -120,7 +124,7 @@ pub(crate) fn table() -> Vec<Route> {
         get(answers::votes::OF_BODIES, handler!(turnout::bodies)),
         get(answers::votes::NON_VOTERS, handler!(turnout::non_voters)),
         get(answers::advice::READ, handler!(advice::read)),
-        get(
+        get_all(
             answers::results::OF_PROPOSAL,
             handler!(results::of_proposal),
         ),

@@ -18,6 +18,7 @@ mod proposals;
 mod rate_limit;
 mod rates;
 mod read_pass;
+pub(crate) mod reasons;
 mod tokens;
 mod vote_cache;
 
@@ -29,9 +30,8 @@ use std::time::Duration;
 use aegis_http::{Holder, LimitedResource, Share};
 use aegis_ledger::{
     Answer, Archive, ArchiveError, Command, CoreRecord, Entry, LedgerTime, Level, LogIndex,
-    Principal, Receipt, Refused, query,
+    Principal, ProblemCode, Receipt, Refused, query,
 };
-use http::StatusCode;
 
 pub(crate) use caller::{ApiCaller, CallerIdentity};
 pub(crate) use draft_access::{DraftCaller, DraftCredential, member_record};
@@ -74,7 +74,7 @@ pub(crate) fn to_result(answer: Answer) -> Result<(LogIndex, Receipt), Problem> 
         Ok(receipt) => Ok((answer.index, receipt)),
         Err(refusal) if refusal.is_space_taken() => {
             let detail = refusal.to_string();
-            let problem = Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "space_exists", detail);
+            let problem = Problem::new(ProblemCode::SpaceExists, detail);
             Err(problem.at(answer.index))
         }
         Err(refusal) => {
@@ -108,6 +108,7 @@ pub(crate) struct Service {
     signature_queue: FairQueue,
     cores: usize,
     request_ids: RequestIds,
+    pub(crate) reason_rules: reasons::ReasonRules,
 }
 
 /// Generates unique request ids from a random number that this node chooses at its start, and a counter.
@@ -148,6 +149,7 @@ impl Service {
             keys: KeyCache::default(),
             signature_queue: per_core(CHECKS_PER_CORE),
             cores,
+            reason_rules: reasons::ReasonRules::default(),
             request_ids: RequestIds {
                 node_random: getrandom::u64()?,
                 next: AtomicU64::new(0),
@@ -186,7 +188,7 @@ impl Service {
         self.rates.admit_write(identity)?;
         let _share = self.take_write_share(identity)?;
         let repeat = entry.request.is_some().then(|| entry.clone());
-        let answer = self.backend.submit(entry, credential).await?;
+        let (index, mut answer) = self.backend.submit(entry, credential).await?;
         if answer.is_refused() {
             self.rates.count_refusal(identity);
         }
@@ -195,11 +197,19 @@ impl Service {
         if let (Err(Refused::IdempotencyMismatch { .. }), Some(repeat)) = (&answer.outcome, repeat)
         {
             let view = self.backend.view(Consistency::Linearizable).await?;
-            if let Some(first) = query::answer(&*view.archive, &repeat)? {
-                return to_result(first);
-            }
+            answer = query::answer(&*view.archive, &repeat)?.unwrap_or(answer);
         }
-        to_result(answer)
+        let remedy = match (statement, caller.idempotency_key) {
+            (Some(_), _) if answer.index != index => "sign it with a new `jti` or `seq`",
+            (None, Some(_)) if answer.index != index => "use a new Idempotency-Key",
+            _ => return to_result(answer),
+        };
+        identity.is_replayed.store(true, Ordering::Relaxed);
+        let stored = format!(
+            ". This is the stored answer of {}; to try the request again, {remedy}",
+            answer.time.rfc3339()
+        );
+        to_result(answer).map_err(|problem| problem.with_more_detail(&stored))
     }
 
     /// Carries out a command on behalf of `principal`. If the request is repeated, the command is still carried out

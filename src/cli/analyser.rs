@@ -1,4 +1,4 @@
-//! `aegis analyser`: lets a language model judge the reasons that voters give.
+//! `aegis analysis reasons`: lets a language model judge the reasons that voters give.
 //!
 //! It reads the ballots of all open votes, and asks an endpoint with the API of OpenAI's chat completions how
 //! suspicious each reason is. It sends high scores to the ledger as evidence, in the name of an oracle or a system

@@ -9,7 +9,6 @@
 
 mod analyser;
 mod analysis;
-mod args;
 mod auditor;
 mod author;
 mod connection;
@@ -17,7 +16,7 @@ mod drafts;
 mod federation;
 mod file_digest;
 mod gate;
-mod help;
+mod line;
 mod mcp;
 mod operator;
 mod signing;
@@ -30,15 +29,11 @@ mod voter;
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use clap::FromArgMatches as _;
-use clap::parser::ValueSource;
-
-use args::{Args, CliCommand};
-use connection::context::{Context, GlobalOption};
+use connection::context::Context;
+use line::NoCommand;
 use operator::serve::{self, ServeLine};
 use terminal::console::Console;
 use terminal::failure::{Exit, Failure};
-use terminal::thumbprint;
 
 /// Runs the command that this process was started with.
 #[must_use]
@@ -60,7 +55,7 @@ fn run(words: impl IntoIterator<Item = OsString>, console: Console) -> Exit {
         let ended = serve::run(&mut context, &line.serve);
         return context.console.finish(ended);
     }
-    let mut args = match read(words) {
+    let mut args = match line::read(words) {
         Ok(args) => args,
         Err(error) => return explain(&error, console),
     };
@@ -80,31 +75,16 @@ fn run(words: impl IntoIterator<Item = OsString>, console: Console) -> Exit {
     context.console.finish(ended)
 }
 
-fn read(words: impl IntoIterator<Item = OsString>) -> Result<Args, clap::Error> {
-    let words = words.into_iter().map(thumbprint::mark);
-    let matches = help::command().try_get_matches_from(words)?;
-    let mut args = Args::from_arg_matches(&matches)?;
-    let typed = Some(ValueSource::CommandLine);
-    let is_typed =
-        |option: &GlobalOption| matches.value_source(&option.name().replace('-', "_")) == typed;
-    args.global.typed = GlobalOption::ALL.into_iter().filter(is_typed).collect();
-    if let (CliCommand::Verify(verify), Some((_, matches))) =
-        (&mut args.command, matches.subcommand())
-    {
-        verify.prefer_typed_anchor(matches);
-    }
-    Ok(args)
-}
-
 /// Prints clap's text: help and the version to standard output, usage errors to standard error.
-fn explain(error: &clap::Error, mut console: Console) -> Exit {
+fn explain(problem: &NoCommand, mut console: Console) -> Exit {
+    let (NoCommand::Clap(error) | NoCommand::Incomplete(error)) = problem;
     let text = if console.out_is_terminal() {
         error.render().ansi().to_string()
     } else {
         error.render().to_string()
     };
     let text = text.trim_end();
-    if error.use_stderr() {
+    if error.use_stderr() || matches!(problem, NoCommand::Incomplete(_)) {
         console.note(text);
         return console.finish(Err(Failure::quiet(Exit::Usage)));
     }

@@ -5,11 +5,13 @@ use std::path::Path;
 use aegis_config::Config;
 use aegis_crypto::Digest;
 use aegis_files::secret;
-use clap::CommandFactory as _;
+use clap::{CommandFactory as _, FromArgMatches as _};
 use serde_json::Value;
 use x509_parser::extensions::GeneralName;
 
 use super::*;
+use crate::line::args::Args;
+use crate::line::help;
 use crate::terminal::console::tests::{Written, console};
 
 /// Runs a command line.
@@ -51,17 +53,27 @@ fn each_command_is_in_one_group_of_the_help() {
 }
 
 #[test]
-fn the_help_begins_with_the_commands_of_a_plain_cluster() {
-    let (_, help, _) = aegis(&["--help"]);
-    let lines = help.lines().skip_while(|line| *line != "Run a cluster:");
-    let words = lines.filter_map(|line| line.split_whitespace().next());
-    let first = "Run init serve status doctor cluster snapshot restore config \
-                 Propose keygen agent token propose vote proposals results";
-    assert!(help.contains("<COMMAND>\n\nRun a cluster:\n"), "{help}");
+fn the_first_screen_has_the_plain_case() {
+    let (exit, help, _) = aegis(&["-h"]);
+    assert_eq!(exit, Exit::Done);
+    assert_eq!(aegis(&[]), (Exit::Usage, String::new(), help.clone()));
     assert!(
-        words.collect::<Vec<_>>().join(" ").starts_with(first),
+        help.lines().count() <= 30 && help.lines().all(|line| line.len() <= 80),
         "{help}"
     );
+    let lines = help.lines().skip_while(|line| *line != "Run a cluster:");
+    let names = Vec::from_iter(lines.filter_map(|line| line.strip_prefix("  ")?.split(' ').next()));
+    assert_eq!(
+        names.join(" "),
+        "dev init serve status doctor cluster snapshot restore keygen agent token propose vote results proposal verify"
+    );
+    for name in names {
+        assert_eq!(
+            aegis(&[name, "-h"]).1.lines().nth(2),
+            Some("Example:"),
+            "{name}"
+        );
+    }
 }
 
 /// Renders the short help of each command below `command`.
@@ -82,10 +94,8 @@ fn short_help_fits_on_one_screen() {
     let mut helps = Vec::new();
     short_helps(&mut command, &mut helps);
     for (name, help) in helps {
-        // `act` has a subcommand for each act of the ledger.
-        let lines_max = if name == "act" { 105 } else { 40 };
-        assert!(help.lines().count() <= lines_max, "{name}: {help}");
-        assert!(!help.contains("--token-file"), "{name}: {help}");
+        assert!(help.lines().count() <= 50, "{name}: {help}");
+        assert!(!help.contains("--ca-file"), "{name}: {help}");
     }
 }
 
@@ -569,3 +579,4 @@ fn a_token_file_that_others_may_read_is_refused() {
 
 mod every_command;
 mod reference;
+mod spellings;

@@ -6,7 +6,9 @@
 use std::fmt::Display;
 use std::time::Duration;
 
-use aegis_answers::results::CERTIFICATE;
+use aegis_answers::Target;
+use aegis_answers::results::{CERTIFICATE, OF_PROPOSAL, ProposalResults};
+use aegis_ledger::Status;
 use tokio::time::Instant;
 
 use crate::error::ClientError;
@@ -25,7 +27,35 @@ pub async fn certificate(
     proposal: impl Display,
     timeout: Duration,
 ) -> Result<NodeAnswer, ClientError> {
-    let target = CERTIFICATE.of(proposal);
+    long_poll(client, &CERTIFICATE.of(proposal), timeout, |answer| {
+        answer.as_ref().err().and_then(ClientError::refusal) == Some(NOT_CERTIFIED)
+    })
+    .await
+}
+
+/// Waits for the outcome of a vote, and with a committee for its certificate. Returns false if the time is over first.
+pub async fn await_decision(
+    client: &Client,
+    proposal: impl Display,
+    timeout: Duration,
+) -> Result<bool, ClientError> {
+    let has_committee = client.has_committee(&client.genesis().await?).await?;
+    let is_decided = |answer: &NodeAnswer| {
+        let results: ProposalResults = answer.read()?;
+        Ok(results.results.status != Status::Voting && (results.certified || !has_committee))
+    };
+    let is_pending =
+        |answer: &Result<_, _>| matches!(answer.as_ref().map(is_decided), Ok(Ok(false)));
+    is_decided(&long_poll(client, &OF_PROPOSAL.of(proposal), timeout, is_pending).await?)
+}
+
+/// Repeats a read while it is pending. Older nodes do not know the parameter `wait`.
+async fn long_poll<A>(
+    client: &Client,
+    target: &Target<A>,
+    timeout: Duration,
+    is_pending: impl Fn(&Result<NodeAnswer, ClientError>) -> bool,
+) -> Result<NodeAnswer, ClientError> {
     let deadline = Instant::now() + timeout;
     let [mut pause, pause_max] = PAUSES;
     let mut are_held = true;
@@ -37,7 +67,7 @@ pub async fn certificate(
         let answer = client.fetch(&target.clone().with_some("wait", wait)).await;
         match answer.as_ref().err().and_then(ClientError::refusal) {
             Some(INVALID_QUERY) if are_held => are_held = false,
-            Some(NOT_CERTIFIED) if Instant::now() < deadline => {
+            _ if is_pending(&answer) && Instant::now() < deadline => {
                 // A node that is shutting down also answers at once.
                 if asked.elapsed() < pause {
                     tokio::time::sleep(pause.min(left)).await;

@@ -67,7 +67,7 @@ pub use aegis_fetch as others;
 pub use aegis_ledger as ledger;
 pub use answer::Answer;
 pub use ballot::CheckedBallotForm;
-pub use certificate::certificate;
+pub use certificate::{await_decision, certificate};
 pub use command_keys::{CommandKey, CommandKeys};
 pub use commands::{ActReceipt, CommandSigner, SigningRules};
 pub use drafts::DraftClient;

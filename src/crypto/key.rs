@@ -16,6 +16,7 @@ mod secret;
 use std::fmt;
 
 use aws_lc_rs::signature::{ED25519, VerificationAlgorithm as _};
+use ed25519::pkcs8::{DecodePublicKey as _, PublicKeyBytes};
 use serde::de::{Deserialize, Deserializer};
 use serde::ser::{Serialize, Serializer};
 use thiserror::Error;
@@ -75,6 +76,11 @@ impl PublicKey {
     pub fn from_bytes(bytes: &[u8; PUBLIC_KEY_LEN]) -> Result<Self, PublicKeyError> {
         points::POINTS.check(bytes)?;
         Ok(Self(*bytes))
+    }
+
+    /// Parses a key as `openssl pkey -pubout` writes it.
+    pub fn from_pem(pem: &str) -> Option<Self> {
+        Self::from_bytes(&PublicKeyBytes::from_public_key_pem(pem.trim()).ok()?.0).ok()
     }
 
     /// Creates a key from bytes that [`from_bytes`](Self::from_bytes) has already accepted. This function checks

@@ -217,10 +217,7 @@ mod tests {
         assert!(poll!(&mut stalled).is_pending());
         assert_eq!(free(), 3);
         let refused = read(1, body(3, true)).await.err().unwrap();
-        assert_eq!(
-            refused.status_and_code(),
-            (http::StatusCode::TOO_MANY_REQUESTS, "busy")
-        );
+        assert_eq!(refused.code().as_str(), "busy");
         assert_eq!(free(), 3);
         let small = read(1, body(2, true)).await.unwrap();
         assert_eq!((small.bytes.len(), free()), (2 * UNIT, 1));
@@ -228,11 +225,11 @@ mod tests {
         assert_eq!((of_another.bytes.len(), free()), (UNIT, 0));
         drop((small, of_another));
         let cut = stalled.await.err().unwrap();
-        assert_eq!(cut.status_and_code().1, "request_timeout");
+        assert_eq!(cut.code().as_str(), "request_timeout");
         assert_eq!(free(), 9);
         // A client that is refused and then stops sending gets the first error, not a timeout.
         let refused = read(1, body(9, false)).await.err().unwrap();
-        assert_eq!(refused.status_and_code().1, "busy");
+        assert_eq!(refused.code().as_str(), "busy");
         assert_eq!(free(), 9);
     }
 }

@@ -19,7 +19,7 @@ mod targets;
 
 pub use connection::{HttpServer, Protocols, RequestHandler, RequestSource};
 pub use limits::HttpLimits;
-pub use problem::{HttpRefusal, problem_document};
+pub use problem::{HttpRefusal, problem_document, status_of};
 pub use receive::receive;
 pub use secure::Security;
 pub use shares::{Holder, LimitedResource, Share, total_for};

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use aegis_answers::ProblemDocument;
+use aegis_ledger::ProblemCode;
 use http::header::{CONTENT_TYPE, RETRY_AFTER, X_CONTENT_TYPE_OPTIONS};
 use http::{Response, StatusCode};
 
@@ -36,15 +37,15 @@ pub enum HttpRefusal {
 
 impl HttpRefusal {
     #[must_use]
-    pub const fn status_and_code(&self) -> (StatusCode, &'static str) {
+    pub const fn code(&self) -> ProblemCode {
         match self {
-            Self::TooManyConnections => (StatusCode::SERVICE_UNAVAILABLE, "too_many_connections"),
-            Self::HttpsRequired => (StatusCode::FORBIDDEN, "https_required"),
-            Self::NotJson => (StatusCode::UNSUPPORTED_MEDIA_TYPE, "unsupported_media_type"),
-            Self::TooLarge(_) => (StatusCode::PAYLOAD_TOO_LARGE, "body_too_large"),
-            Self::NoMemory => (StatusCode::TOO_MANY_REQUESTS, "busy"),
-            Self::TooSlow(_) => (StatusCode::REQUEST_TIMEOUT, "request_timeout"),
-            Self::CutShort(_) => (StatusCode::BAD_REQUEST, "invalid_body"),
+            Self::TooManyConnections => ProblemCode::TooManyConnections,
+            Self::HttpsRequired => ProblemCode::HttpsRequired,
+            Self::NotJson => ProblemCode::UnsupportedMediaType,
+            Self::TooLarge(_) => ProblemCode::BodyTooLarge,
+            Self::NoMemory => ProblemCode::Busy,
+            Self::TooSlow(_) => ProblemCode::RequestTimeout,
+            Self::CutShort(_) => ProblemCode::InvalidBody,
         }
     }
 
@@ -56,7 +57,7 @@ impl HttpRefusal {
 
     /// The answer of a program that is not a node. A node adds its log index and a request id.
     pub(crate) fn answer(self) -> Response<Vec<u8>> {
-        let (status, code) = self.status_and_code();
+        let (status, code) = (status_of(self.code()), self.code().as_str());
         let mut answer = Response::builder()
             .status(status)
             .header(CONTENT_TYPE, "application/problem+json")
@@ -68,6 +69,11 @@ impl HttpRefusal {
         let answer = answer.body(body.expect("strings and numbers are JSON"));
         answer.expect("the headers are valid")
     }
+}
+
+#[must_use]
+pub fn status_of(code: ProblemCode) -> StatusCode {
+    StatusCode::from_u16(code.status()).expect("the list has valid statuses")
 }
 
 /// Creates a document whose title follows from the code: `already_voted` becomes `Already voted`.

@@ -72,7 +72,7 @@ pub use decisions::approvers::Lapse;
 pub use decisions::demands::Demand;
 pub use decisions::detection::{
     ANALYSER_SCORE_MIN, DetectionCounts, EXTREME_CONFIDENCE_CHARS_MIN, JUSTIFICATION_CHARS_MIN,
-    JudgementRecord,
+    JudgementRecord, lacks_reason,
 };
 pub use decisions::overrides::{OverrideRecord, SignedOverride};
 pub use decisions::result::FullResult;
@@ -142,12 +142,13 @@ pub use recount::{
 };
 pub use refusals::answer::{AgentReceipt, Answer, CastReceipt, Receipt};
 pub use refusals::ballot_cause::RefusalCause;
+pub use refusals::code::ProblemCode;
 pub use refusals::deletion::DeletionFault;
 pub use refusals::federation::FederationFault;
 pub use refusals::invitation::{INVITATION_RULE, InvitationFault};
 pub use refusals::meeting::MeetingFault;
 pub use refusals::reason::Reason;
-pub use refusals::refusal::{Ineligibility, Refusal, RefusalKind, Refused};
+pub use refusals::refusal::{Ineligibility, Refusal, Refused};
 pub use refusals::zone::ZoneFault;
 pub use rules::ethics::{EthicalRule, Principle};
 pub use rules::meeting::{MEETING_RULES_FIELD, MeetingRules};

@@ -4,7 +4,7 @@
 use std::convert::Infallible;
 use std::sync::{Arc, Mutex, PoisonError};
 
-use aegis_ledger::{Archive, ArchiveError, EventPosition, query};
+use aegis_ledger::{Archive, ArchiveError, EventPosition, ProblemCode, query};
 use bytes::Bytes;
 use http::header::{
     ALLOW, CONNECTION, HOST, ORIGIN, SEC_WEBSOCKET_ACCEPT, SEC_WEBSOCKET_KEY,
@@ -198,11 +198,7 @@ fn check_origin(headers: &HeaderMap, allowed: &[HeaderValue]) -> Result<(), Prob
         return Ok(());
     }
     let detail = "web pages of this origin may not read events; the setting `api.origins` lists those that may";
-    Err(Problem::new(
-        StatusCode::FORBIDDEN,
-        "foreign_origin",
-        detail,
-    ))
+    Err(Problem::new(ProblemCode::ForeignOrigin, detail))
 }
 
 /// The client's WebSocket key. Fails if the request is not a WebSocket handshake.
@@ -222,8 +218,7 @@ fn websocket_key(headers: &HeaderMap) -> Result<&HeaderValue, Problem> {
     match headers.get(SEC_WEBSOCKET_KEY) {
         Some(key) if is_handshake => Ok(key),
         _ => Err(Problem::new(
-            StatusCode::UPGRADE_REQUIRED,
-            "upgrade_required",
+            ProblemCode::UpgradeRequired,
             "this path needs a WebSocket handshake (version 13)",
         )),
     }

@@ -2,10 +2,9 @@
 
 use aegis_answers::schema;
 use aegis_crypto::claims::AgentType;
-use aegis_crypto::{Hasher, Jwk, NumberText};
+use aegis_crypto::{Hasher, Jwk, NumberText, PublicKey};
 use aegis_ledger::query::SpaceNames;
-use aegis_ledger::{AgentId, Archive, Name, Ppb, Registration, Report, SpaceId};
-use http::StatusCode;
+use aegis_ledger::{AgentId, Archive, Name, Ppb, ProblemCode, Registration, Report, SpaceId};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
@@ -27,7 +26,7 @@ pub(crate) struct RegisterRequest<'a> {
     /// The kind of agent.
     #[schema(value_type = schema::AgentType)]
     r#type: AgentType,
-    /// The agent's Ed25519 public key as a JWK.
+    /// The agent's Ed25519 public key as a JWK. A string with the key in PEM works too.
     #[serde(borrow)]
     #[schema(value_type = schema::PublicJwk)]
     public_key: &'a RawValue,
@@ -86,24 +85,31 @@ fn fresh_id(space: &SpaceId, request: Option<&str>, key: &Jwk) -> Result<AgentId
             .bytes(&key.public_key().to_bytes())
             .finish()
             .to_string(),
-        None => {
-            let drawn = getrandom::u64().map_err(|error| {
-                // Operators filter by this target, so it does not follow the path of the module.
-                tracing::error!(target: "aegis_api::dto::agents", %error, "no random bytes");
-                Problem::internal("this node has no random bytes to create an id; ask another node")
-            })?;
-            format!("{drawn:016x}")
-        }
+        None => format!("{:016x}", random()?),
     };
     let id = format!("{space}.{digits:.16}");
     Ok(id.parse().expect("hexadecimal digits and a dot are an id"))
 }
 
+pub(crate) fn random() -> Result<u64, Problem> {
+    getrandom::u64().map_err(|error| {
+        // Operators filter by this target, so it does not follow the path of the module.
+        tracing::error!(target: "aegis_api::dto::agents", %error, "no random bytes");
+        Problem::internal("this node has no random bytes to create an id; ask another node")
+    })
+}
+
 /// Reads a public key. An invalid key has an error code of its own, since a weak key suggests an attack, not a typo.
 fn public_key(raw: &RawValue) -> Result<Jwk, Problem> {
-    Jwk::given(raw.get()).map_err(|error| {
-        let detail = format!("`public_key`: {error}; send an Ed25519 key as a JWK (RFC 8037)");
-        Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "invalid_key", detail)
+    let key = match serde_json::from_str::<String>(raw.get()) {
+        Ok(pem) => PublicKey::from_pem(&pem)
+            .map(Jwk::from)
+            .ok_or_else(|| "the text is not a valid public key in PEM".to_owned()),
+        Err(_) => Jwk::given(raw.get()).map_err(|error| error.to_string()),
+    };
+    key.map_err(|error| {
+        let detail = format!("`public_key`: {error}; send an Ed25519 key as a JWK (RFC 8037), or as `openssl pkey -pubout` writes it");
+        Problem::new(ProblemCode::InvalidKey, detail)
     })
 }
 
@@ -114,8 +120,8 @@ fn public_key(raw: &RawValue) -> Result<Jwk, Problem> {
 pub(crate) struct RegisterBatch<'a> {
     /// The agents. Each is registered or refused on its own.
     #[serde(borrow)]
-    #[schema(max_items = 256)]
-    pub(crate) agents: Vec<RegisterRequest<'a>>,
+    #[schema(max_items = 256, value_type = Vec<RegisterRequest>)]
+    pub(crate) agents: Vec<&'a RawValue>,
 }
 
 /// A new key for an agent.
@@ -123,7 +129,7 @@ pub(crate) struct RegisterBatch<'a> {
 #[serde(deny_unknown_fields)]
 #[schema(as = KeyReplacement)]
 pub(crate) struct KeyRequest<'a> {
-    /// The new Ed25519 key as a JWK.
+    /// The new Ed25519 key as a JWK. A string with the key in PEM works too.
     #[serde(borrow)]
     #[schema(value_type = schema::PublicJwk)]
     public_key: &'a RawValue,

@@ -8,7 +8,7 @@ use aegis_ledger::query::ProposalView;
 use aegis_ledger::{Category, Electorate, Method, ProposalType, Status};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
-use serde_json::value::RawValue;
+use serde_json::value::{RawValue, to_raw_value};
 use utoipa::ToSchema;
 
 use crate::problem::Problem;
@@ -28,13 +28,15 @@ pub(crate) struct ProposalRequest<'a> {
     /// The title: one line of 1 to 200 characters.
     #[schema(min_length = 1, max_length = 200)]
     title: String,
-    /// A description for people; at most 32 KiB.
+    /// A description for people; at most 32 KiB. By default it is the title.
+    #[serde(default)]
     description: String,
-    /// The type of the proposal.
+    /// The type of the proposal; by default `decision`.
+    #[serde(default = "default_type")]
     #[schema(value_type = schema::ProposalType)]
     r#type: ProposalType,
-    /// The subject of the proposal, for programs.
-    #[serde(borrow)]
+    /// The subject of the proposal, for programs; by default `{}`.
+    #[serde(borrow, default = "default_content")]
     #[schema(value_type = std::collections::BTreeMap<String, serde_json::Value>)]
     content: &'a RawValue,
     /// When voting ends. Give either this or `voting_period_s`.
@@ -105,7 +107,25 @@ pub(crate) struct ProposalRequest<'a> {
     pub(crate) signature: Option<String>,
 }
 
+const fn default_type() -> ProposalType {
+    ProposalType::Decision
+}
+
+fn default_content<'a>() -> &'a RawValue {
+    serde_json::from_str("{}").expect("this is JSON")
+}
+
 impl ProposalRequest<'_> {
+    /// Returns the fields that a document needs, with the values for an unsigned request that lacks them.
+    pub(crate) fn defaults(&self) -> [(&'static str, Box<RawValue>); 3] {
+        let string = |text: &str| to_raw_value(text).expect("a string is JSON");
+        [
+            ("description", string(&self.title)),
+            ("type", string(default_type().as_str())),
+            ("content", default_content().to_owned()),
+        ]
+    }
+
     /// Checks the deadline before the ledger does, to give a more helpful error.
     pub(crate) fn check_deadline(&self) -> Result<(), Problem> {
         let deadline = self.voting_deadline.as_deref();
@@ -179,5 +199,5 @@ pub(crate) struct OrderBody<'a> {
     /// for a step, `agent` for `remove_agent`), `iat`, and optionally `exp`. In a cluster with a committee it also
     /// needs `seq`, which must rise with every command that the key signs; in other clusters, `jti`.
     #[serde(borrow)]
-    pub(crate) signature: Cow<'a, str>,
+    pub(crate) signature: Option<Cow<'a, str>>,
 }

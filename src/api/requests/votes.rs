@@ -4,24 +4,25 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use aegis_answers::schema;
-use aegis_crypto::NumberText;
-use aegis_ledger::{BallotAnswer, CheckedBallot, Choice, Ppb, ProposalNo, Rank, Refusal};
+use aegis_crypto::{Kid, NumberText};
+use aegis_ledger::{AgentId, BallotAnswer, CheckedBallot, Choice, Ppb, ProposalNo, Rank, Refusal};
 use serde::Deserialize;
+use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
 use crate::problem::Problem;
 
-/// A signed ballot. The fields besides `signature` repeat the signed choice for people to read, and must agree with it.
+/// A signed ballot. Only `signature` is needed, and `justification` if the ballot has one. Other fields must agree with the signed claims.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 #[schema(as = Vote)]
 pub(crate) struct VoteRequest<'a> {
     /// The id of the proposal.
     #[serde(borrow)]
-    #[schema(example = "prop_12345")]
-    pub(crate) proposal_id: Cow<'a, str>,
+    #[schema(example = "prop_12345", nullable = false)]
+    pub(crate) proposal_id: Option<Cow<'a, str>>,
     /// The choice: `for`, `against` or `abstain` (`approve` and `reject` mean `for` and `against`), or an option.
-    /// Depending on the proposal's method, a ballot has exactly one of `vote`, `approvals`, `ranking` and `allocation`.
+    /// Depending on the proposal's method, a ballot has one of `vote`, `approvals`, `ranking` and `allocation`.
     /// An encrypted ballot has none of them.
     #[schema(example = "for")]
     pub(crate) vote: Option<Cow<'a, str>>,
@@ -32,7 +33,7 @@ pub(crate) struct VoteRequest<'a> {
     ranking: Option<Vec<Rank>>,
     /// The credits that the voter spends on each option, or on `for` or `against`.
     allocation: Option<BTreeMap<String, u32>>,
-    /// The voter's confidence, from 0 to 1; 1 if absent. A value with more than 9 decimals is rounded half up, here and
+    /// The voter's confidence, from 0 to 1. A value with more than 9 decimals is rounded half up, here and
     /// in the statement.
     #[schema(value_type = Option<f64>, minimum = 0, maximum = 1)]
     pub(crate) confidence: Option<NumberText>,
@@ -46,19 +47,27 @@ pub(crate) struct VoteRequest<'a> {
 impl VoteRequest<'_> {
     /// Checks that the other fields of the request agree with the signed ballot.
     pub(crate) fn check_agreement(&self, signed: &CheckedBallot) -> Result<(), Problem> {
-        let proposal: ProposalNo = self
-            .proposal_id
-            .parse()
-            .map_err(|_| Refusal::unknown_proposal(&self.proposal_id))?;
-        let said = match &signed.said {
-            BallotAnswer::Encrypted(_) => self.unreadable_answer(&signed.said)?,
-            _ => self.ballot_answer()?,
+        let proposal: ProposalNo = match &self.proposal_id {
+            Some(id) => id.parse().map_err(|_| Refusal::unknown_proposal(id))?,
+            None => signed.proposal,
         };
-        let confidence = self.confidence()?;
+        let said = answer(
+            self.vote.as_deref(),
+            &self.approvals,
+            &self.ranking,
+            &self.allocation,
+        )?;
+        if said.is_some() && matches!(signed.said, BallotAnswer::Encrypted(_)) {
+            return Err(Problem::invalid_field(
+                "vote",
+                "leave out the choice, since the ballot is encrypted",
+            ));
+        }
+        let confidence = confidence(self.confidence.as_ref(), signed.confidence)?;
         if proposal != signed.proposal {
             return Err(Refusal::mismatch("proposal", signed.proposal, proposal).into());
         }
-        if !means_the_same(&said, &signed.said) {
+        if let Some(said) = said.filter(|said| !means_the_same(said, &signed.said)) {
             let (signed, expected) = (written(&signed.said), written(&said));
             return Err(Refusal::mismatch(member(&said), signed, expected).into());
         }
@@ -67,45 +76,77 @@ impl VoteRequest<'_> {
         }
         Ok(signed.check_justification(self.justification.as_deref())?)
     }
+}
 
-    /// Checks that a request with an encrypted ballot does not reveal the choice. Returns the encrypted choice.
-    fn unreadable_answer(&self, encrypted: &BallotAnswer) -> Result<BallotAnswer, Problem> {
-        let said = (&self.vote, &self.approvals, &self.ranking, &self.allocation);
-        match said {
-            (None, None, None, None) => Ok(encrypted.clone()),
-            _ => Err(Problem::invalid_field(
-                "vote",
-                "leave out the choice, since the ballot is encrypted",
-            )),
-        }
-    }
+/// A voter and its answer: one of `vote`, `approvals`, `ranking` and `allocation`, depending on the proposal's method.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(crate) struct BallotTextRequest {
+    /// The voter's id.
+    #[schema(value_type = schema::AgentId)]
+    pub(crate) agent: AgentId,
+    /// The thumbprint of the key that will sign. It is needed only if the agent has several keys.
+    #[schema(value_type = Option<schema::Thumbprint>)]
+    pub(crate) kid: Option<Kid>,
+    /// The choice: `for`, `against`, `abstain` or an option.
+    #[schema(example = "for")]
+    vote: Option<String>,
+    /// The approved options.
+    approvals: Option<Vec<String>>,
+    /// The options, best first. Options that rank equally are in an inner array.
+    #[schema(value_type = Option<Vec<schema::RankSchema>>)]
+    ranking: Option<Vec<Rank>>,
+    /// The credits that the voter spends on each option, or on `for` or `against`.
+    allocation: Option<BTreeMap<String, u32>>,
+    /// The voter's confidence: by default 1, or 0.99 with the method `confidence_weighted`.
+    #[schema(value_type = Option<f64>, minimum = 0, maximum = 1)]
+    pub(crate) confidence: Option<NumberText>,
+    /// The voter's reason, which the method `confidence_weighted` needs. Send the same text with the vote.
+    pub(crate) justification: Option<String>,
+}
 
-    fn ballot_answer(&self) -> Result<BallotAnswer, Problem> {
-        let said = (&self.vote, &self.approvals, &self.ranking, &self.allocation);
-        match said {
-            (Some(choice), None, None, None) => {
-                Ok(BallotAnswer::Choice(choice.as_ref().to_owned()))
-            }
-            (None, Some(approvals), None, None) => Ok(BallotAnswer::Approvals(approvals.clone())),
-            (None, None, Some(ranking), None) => Ok(BallotAnswer::Ranking(ranking.clone())),
-            (None, None, None, Some(allocation)) => {
-                Ok(BallotAnswer::Allocation(allocation.clone()))
-            }
-            _ => Err(Problem::invalid_field(
-                "vote",
-                "a ballot has one of `vote`, `approvals`, `ranking` and `allocation`",
-            )),
-        }
+impl BallotTextRequest {
+    pub(crate) fn answer(&self) -> Result<BallotAnswer, Problem> {
+        answer(
+            self.vote.as_deref(),
+            &self.approvals,
+            &self.ranking,
+            &self.allocation,
+        )?
+        .ok_or_else(not_one_answer)
     }
+}
 
-    fn confidence(&self) -> Result<Ppb, Refusal> {
-        let Some(number) = &self.confidence else {
-            return Ok(Ppb::ONE);
-        };
-        Ppb::rounded(number.as_str()).map_err(|_| Refusal::InvalidConfidence {
-            confidence: number.as_str().chars().take(40).collect(),
-        })
-    }
+fn answer(
+    vote: Option<&str>,
+    approvals: &Option<Vec<String>>,
+    ranking: &Option<Vec<Rank>>,
+    allocation: &Option<BTreeMap<String, u32>>,
+) -> Result<Option<BallotAnswer>, Problem> {
+    Ok(Some(match (vote, approvals, ranking, allocation) {
+        (None, None, None, None) => return Ok(None),
+        (Some(choice), None, None, None) => choice.into(),
+        (None, Some(approvals), None, None) => BallotAnswer::Approvals(approvals.clone()),
+        (None, None, Some(ranking), None) => BallotAnswer::Ranking(ranking.clone()),
+        (None, None, None, Some(allocation)) => BallotAnswer::Allocation(allocation.clone()),
+        _ => return Err(not_one_answer()),
+    }))
+}
+
+fn not_one_answer() -> Problem {
+    Problem::invalid_field(
+        "vote",
+        "a ballot has one of `vote`, `approvals`, `ranking` and `allocation`",
+    )
+}
+
+pub(crate) fn confidence(number: Option<&NumberText>, default: Ppb) -> Result<Ppb, Refusal> {
+    let Some(number) = number else {
+        return Ok(default);
+    };
+    Ppb::rounded(number.as_str()).map_err(|_| Refusal::InvalidConfidence {
+        confidence: number.as_str().chars().take(40).collect(),
+    })
 }
 
 /// Returns true if two ballots mean the same. Sides have synonyms, for example `approve` for `for`.
@@ -150,6 +191,6 @@ fn written(said: &BallotAnswer) -> String {
 pub(crate) struct VoteBatch<'a> {
     /// The ballots. Each is accepted or refused on its own.
     #[serde(borrow)]
-    #[schema(max_items = 256)]
-    pub(crate) votes: Vec<VoteRequest<'a>>,
+    #[schema(max_items = 256, value_type = Vec<VoteRequest>)]
+    pub(crate) votes: Vec<&'a RawValue>,
 }

@@ -14,9 +14,9 @@ use aegis_crypto::{JsonError, JsonLimits, Jwk, from_slice_strict};
 use aegis_http::body::{BODY_BYTES_MAX, BodyRule};
 use aegis_ledger::{
     ACT_LIST_MAX, Act, Argument, DelegationScope, ErasureGround, Form, OperationSpec, Ordered,
-    Role, TIER_AMOUNT_MAX,
+    ProblemCode, Role, TIER_AMOUNT_MAX,
 };
-use http::{Method, StatusCode};
+use http::Method;
 use serde_json::value::{RawValue, to_raw_value};
 use serde_json::{Map, Value, json};
 use utoipa::openapi::path::Operation;
@@ -98,7 +98,7 @@ async fn carry_out(call: &Call) -> HandlerResult {
     let document = act.document();
     let ordered = call.order(Ordered::Act(act), signature.as_deref()).await;
     let (index, receipt) = ordered.map_err(|problem| match problem.code() {
-        "statement_mismatch" if document.len() <= QUOTED_BYTES_MAX => {
+        ProblemCode::StatementMismatch if document.len() <= QUOTED_BYTES_MAX => {
             problem.with_more_detail(&format!("; `digest` must be the SHA-256 of {document}"))
         }
         _ => problem,
@@ -156,7 +156,7 @@ fn in_body(error: JsonError, act: &str) -> Problem {
 
 fn malformed(member: &str, reason: &str) -> Problem {
     let detail = format!("`{member}`: {reason}");
-    Problem::new(StatusCode::BAD_REQUEST, "invalid_json", detail)
+    Problem::new(ProblemCode::InvalidJson, detail)
 }
 
 fn limits(text: &str) -> JsonLimits {

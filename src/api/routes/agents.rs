@@ -101,32 +101,21 @@ pub(crate) async fn register_batch(call: &Call) -> HandlerResult {
         registered = receipts(receipt)?;
         reflected = Some(index);
     }
-    let results = positions.fill(registered)?;
-    let mut reply = Reply::json(&AgentResults {
-        results: results.into_iter().map(result_of).collect(),
-    });
-    reply.index = reflected;
-    Ok(reply)
+    let results = positions.fill(registered)?.into_iter();
+    Ok(Reply::of_batch(
+        reflected,
+        results.map(|it| it.map(result_of)),
+    ))
 }
 
-fn result_of(registered: Result<AgentReceipt, Problem>) -> AgentResult {
-    match registered {
-        Ok(receipt) => AgentResult {
-            status: 201,
-            agent_id: Some(receipt.id),
-            kid: Some(receipt.kid),
-            attested: Some(receipt.attested),
-            code: None,
-            detail: None,
-        },
-        Err(problem) => AgentResult {
-            status: problem.status().as_u16(),
-            agent_id: None,
-            kid: None,
-            attested: None,
-            code: Some(problem.code().to_owned()),
-            detail: Some(problem.detail().to_owned()),
-        },
+fn result_of(receipt: AgentReceipt) -> AgentResult {
+    AgentResult {
+        status: 201,
+        agent_id: Some(receipt.id),
+        kid: Some(receipt.kid),
+        attested: Some(receipt.attested),
+        code: None,
+        detail: None,
     }
 }
 
@@ -140,7 +129,10 @@ fn parse_batch(
     batch::check_len("agents", batch.agents.len())?;
     let agents = batch.agents.into_iter();
     Ok(agents
-        .map(|agent| agent.into_registration(archive, names, request))
+        .map(|json| {
+            parse_json::<RegisterRequest<'_>>(json.get().as_bytes())?
+                .into_registration(archive, names, request)
+        })
         .collect())
 }
 

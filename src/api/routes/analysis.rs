@@ -12,8 +12,7 @@ use aegis_answers::analysis::{
 use aegis_ledger::analysis::{
     History, Panel, PanelCriteria, SummaryThresholds, TooDense, VOTERS_MAX,
 };
-use aegis_ledger::{AgentId, Archive, ArchiveError, Ratio, query};
-use http::StatusCode;
+use aegis_ledger::{AgentId, Archive, ArchiveError, ProblemCode, Ratio, query};
 use serde::Serialize;
 
 use super::deleted::LeftOut;
@@ -240,7 +239,7 @@ pub(crate) async fn blocs(call: &Call) -> HandlerResult {
         let blocs = panel.blocs(threshold, draw.answers_min);
         let blocs = blocs.map_err(|error: TooDense| {
             let detail = format!("{error}; raise `threshold` or `min_answers`, or lower `voters`");
-            Problem::new(StatusCode::UNPROCESSABLE_ENTITY, "too_dense", detail)
+            Problem::new(ProblemCode::TooDense, detail)
         })?;
         Ok(VoterBlocs {
             blocs,

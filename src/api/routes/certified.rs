@@ -5,7 +5,9 @@ use std::sync::Arc;
 use aegis_answers::bundle::Bundle;
 use aegis_answers::{ProblemDocument, schema};
 use aegis_crypto::Digest;
-use aegis_ledger::{Archive, Genesis, Ordinal, ProposalNo, ProposalRecord, Refusal, Status, query};
+use aegis_ledger::{
+    Archive, Genesis, Ordinal, ProblemCode, ProposalNo, ProposalRecord, Refusal, Status, query,
+};
 use http::header::{ACCEPT, VARY};
 use http::{HeaderMap, HeaderValue};
 
@@ -14,7 +16,7 @@ use super::deleted::require_bundle;
 use super::long_poll::LongPoll;
 use crate::backend::Consistency;
 use crate::documents::stored_document;
-use crate::problem::{NO_COMMITTEE, NOT_CERTIFIED, Problem};
+use crate::problem::{NO_COMMITTEE, Problem};
 use crate::server::call::Call;
 use crate::server::query::Query;
 use crate::server::reply::{HandlerResult, Reply};
@@ -80,7 +82,9 @@ pub(crate) async fn certificate(call: &Call) -> HandlerResult {
         let view = call.read(consistency).await?;
         match find_certificate(call.backend().genesis(), &*view.archive, no, round) {
             Ok((_, envelope)) => break (view.index, envelope),
-            Err(problem) if problem.code() != NOT_CERTIFIED => return Err(problem),
+            Err(problem) if problem.code() != ProblemCode::CertificateNotFound => {
+                return Err(problem);
+            }
             Err(problem) if !long_poll.wait_for_change(change).await => return Err(problem),
             Err(_) => consistency = Consistency::Stale,
         }

@@ -11,7 +11,8 @@ use aegis_answers::committee::{
 use aegis_answers::schema::FoundingRequest;
 use aegis_crypto::{Digest, SeatCount, SeatNo};
 use aegis_ledger::{
-    Archive, ArchiveError, Command, CommitteeRecord, FoundingFile, KeyStage, Ordinal, query,
+    Archive, ArchiveError, Command, CommitteeRecord, FoundingFile, KeyStage, Ordinal, ProblemCode,
+    query,
 };
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
@@ -77,7 +78,7 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
                 "epoch {epoch} has not begun; the newest is epoch {}",
                 newest.epoch
             );
-            Problem::new(http::StatusCode::NOT_FOUND, "unknown_epoch", detail)
+            Problem::new(ProblemCode::UnknownEpoch, detail)
         })?,
     };
     let committee = record.committee().map_err(|error| {
@@ -377,7 +378,7 @@ pub(super) async fn signed_note(
 ) -> HandlerResult {
     let consistency = call.query()?.finish_or(Consistency::Stale)?;
     let view = call.read(consistency).await?;
-    let missing = |detail| Problem::new(http::StatusCode::NOT_FOUND, "no_checkpoint", detail);
+    let missing = |detail| Problem::new(ProblemCode::NoCheckpoint, detail);
     if !call.service().has_committee().await? {
         return Err(missing(NO_COMMITTEE));
     }

@@ -1,8 +1,8 @@
 //! Tells callers about ballots that a rule of retention has deleted.
 
 use aegis_explain::ProblemReason;
-use aegis_ledger::{Archive, ProposalNo, ReadAccess, query};
-use http::{HeaderName, HeaderValue, StatusCode};
+use aegis_ledger::{Archive, ProblemCode, ProposalNo, ReadAccess, query};
+use http::{HeaderName, HeaderValue};
 
 use crate::problem::Problem;
 use crate::server::reply::Reply;
@@ -11,20 +11,18 @@ const LEFT_OUT: HeaderName = HeaderName::from_static(aegis_answers::erasures::LE
 
 /// Fails if the ballots of a proposal were deleted.
 pub(super) fn require_ballots(archive: &dyn Archive, no: ProposalNo) -> Result<(), Problem> {
-    require(archive, no, "ballots_deleted")
+    require(archive, no, ProblemCode::BallotsDeleted)
 }
 
 /// Like [`require_ballots`], but with the code on which released mirrors go on without the bundle.
 pub(super) fn require_bundle(archive: &dyn Archive, no: ProposalNo) -> Result<(), Problem> {
-    require(archive, no, "withheld")
+    require(archive, no, ProblemCode::Withheld)
 }
 
-fn require(archive: &dyn Archive, no: ProposalNo, code: &'static str) -> Result<(), Problem> {
+fn require(archive: &dyn Archive, no: ProposalNo, code: ProblemCode) -> Result<(), Problem> {
     match query::deleted_ballots(archive, no)? {
-        Some(deleted) => Err(
-            Problem::new(StatusCode::GONE, code, deleted.fault(no).to_string())
-                .with_reason(ProblemReason::ballots_deleted()),
-        ),
+        Some(deleted) => Err(Problem::new(code, deleted.fault(no).to_string())
+            .with_reason(ProblemReason::ballots_deleted())),
         None => Ok(()),
     }
 }

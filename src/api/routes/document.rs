@@ -7,7 +7,7 @@ use aegis_answers::ProblemDocument;
 use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
 use aegis_answers::schema::{NewPolicy, ProposalId, Thumbprint};
-use aegis_explain::ProblemReason;
+use aegis_answers::votes::FIRST_VOTE;
 use aegis_http::body::BodyRule;
 use bytes::Bytes;
 use http::header::{ACCESS_CONTROL_ALLOW_ORIGIN, CONTENT_SECURITY_POLICY, LOCATION};
@@ -19,11 +19,13 @@ use utoipa::openapi::{Content, Ref, RefOr, Required, Response, ResponseBuilder};
 use utoipa::{Modify, OpenApi};
 use utoipa_swagger_ui::Config;
 
+use super::groups::group_by_noun;
+use super::reference::CodesAndEvents;
 use super::{
-    acts, advice, agents, analysis, approval_rules, approvals, audit, backups, certified, cluster,
-    committee, drafting, erasures, events, governance, invitations, looks, meetings, minutes, node,
-    outcomes, people, post_quantum, proposals, results, rounds, search, signers, spaces, steps,
-    sybil, table, tiers, tokens, turnout, votes,
+    acts, advice, agents, analysis, approval_rules, approvals, audit, backups, ballot_text,
+    certified, cluster, committee, drafting, erasures, events, governance, invitations, looks,
+    meetings, minutes, node, outcomes, people, post_quantum, proposals, results, rounds, search,
+    signers, spaces, steps, sybil, table, tiers, tokens, turnout, votes,
 };
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -35,8 +37,7 @@ use crate::server::route::{BASES, PathBase};
 #[openapi(
     info(
         title = "Aegis",
-        description = "A decision ledger that nobody can silently change, skew or lose.\n\n\
-            The header `aegis-index` of each answer is the log index that the answer reflects. \
+        description = "The header `aegis-index` of each answer is the log index that the answer reflects. \
             Each error is a problem document (RFC 9457) with a stable `code`.\n\n\
             Each signed statement is a compact JWS. Its header has `alg` (`EdDSA`), its type as \
             `typ`, and the thumbprint (RFC 7638) of the signer's public key as `kid`. \
@@ -62,12 +63,12 @@ use crate::server::route::{BASES, PathBase};
     tags(
         (name = "proposals", description = "Submit proposals and take them through their life cycle"),
         (name = "votes", description = "Cast and read signed ballots"),
-        (name = "drafts", description = "Write proposals together, and comment on them, even without a Raft majority. Instead of a token, these routes also accept `Authorization: DraftPass <jws>`"),
-        (name = "shared", description = "Counters, sets and registers that the members of a space share. They accept a draft pass too"),
-        (name = "approvals", description = "Ask people or agents to permit exactly one action, once"),
         (name = "results", description = "Read results, certificates and bundles"),
         (name = "events", description = "Follow events as they happen"),
         (name = "agents", description = "Manage agents, their keys and their tokens"),
+        (name = "drafts", description = "Write proposals together, and comment on them, even without a Raft majority. Instead of a token, these routes also accept `Authorization: DraftPass <jws>`"),
+        (name = "shared", description = "Counters, sets and registers that the members of a space share. They accept a draft pass too"),
+        (name = "approvals", description = "Ask people or agents to permit exactly one action, once"),
         (name = "spaces", description = "Read about spaces, whose members decide separately"),
         (name = "governance", description = "Policies, delegations, appeals, roles and other rules"),
         (name = "analysis", description = "Statistics about votes and voters"),
@@ -80,7 +81,7 @@ use crate::server::route::{BASES, PathBase};
     security((), ("token" = [])),
     // Schemas that no handler refers to.
     components(schemas(ProposalStepped, ErasureOrdered, ProblemDocument, NewPolicy, ProposalId, Thumbprint)),
-    modifiers(&BearerToken, &LedgerOperations, &AsServed, &ProblemReasons),
+    modifiers(&BearerToken, &LedgerOperations, &AsServed, &CodesAndEvents, &FirstVote),
 )]
 struct PublicDocument;
 
@@ -96,6 +97,7 @@ struct PublicDocument;
     proposals::author_signature,
     spaces::of_caller,
     proposals::ballot,
+    ballot_text::write,
     proposals::terms,
     proposals::voting,
     proposals::secret_ballot,
@@ -273,28 +275,20 @@ impl Modify for LedgerOperations {
     }
 }
 
-/// Lists all reasons in the schema of a problem.
-struct ProblemReasons;
+/// Begins the description with the lines of a first vote.
+struct FirstVote;
 
-impl Modify for ProblemReasons {
+impl Modify for FirstVote {
     fn modify(&self, document: &mut utoipa::openapi::OpenApi) {
-        let schemas = &mut document.components.get_or_insert_default().schemas;
-        let Some(RefOr::T(Schema::Object(problem))) = schemas.get_mut("Problem") else {
-            return;
-        };
-        let reasons = ProblemReason::ALL
-            .iter()
-            .map(|(reason, arguments)| match arguments {
-                [] => format!("`{reason}`"),
-                _ => format!("`{reason}` ({})", arguments.join(", ")),
-            });
-        if let Some(RefOr::T(Schema::Object(reason))) = problem.properties.get_mut("reason") {
-            let list = format!(
-                " The reasons and their arguments are: {}.",
-                Vec::from_iter(reasons).join(", ")
-            );
-            reason.description.get_or_insert_default().push_str(&list);
-        }
+        let introduction = format!(
+            "These lines propose, vote and read the result. `aegis dev` starts a test cluster, and prints the values of \
+             `API` and `ADMIN` and the folder with the key.\n\n```sh\n{FIRST_VOTE}```\n\n"
+        );
+        document
+            .info
+            .description
+            .get_or_insert_default()
+            .insert_str(0, &introduction);
     }
 }
 
@@ -377,13 +371,20 @@ pub fn openapi() -> utoipa::openapi::OpenApi {
     responses((status = 200, description = "The OpenAPI 3.1 document", body = std::collections::BTreeMap<String, serde_json::Value>)),
 )]
 pub(crate) async fn served(_: &Call) -> HandlerResult {
-    static DOCUMENT: LazyLock<Bytes> = LazyLock::new(|| {
-        let json = serde_json::to_vec(&openapi());
-        Bytes::from(json.expect("an OpenAPI document has only text keys"))
-    });
+    static DOCUMENT: LazyLock<Bytes> = LazyLock::new(|| to_json(&openapi()));
+    Ok(document_reply(&DOCUMENT))
+}
+
+fn to_json(document: &utoipa::openapi::OpenApi) -> Bytes {
+    serde_json::to_vec(document)
+        .expect("an OpenAPI document has only text keys")
+        .into()
+}
+
+fn document_reply(json: &Bytes) -> Reply {
     // It contains no data, and the sandbox of the documentation needs this.
-    Ok(Reply::bytes("application/json", DOCUMENT.clone())
-        .header(ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*")))
+    Reply::bytes("application/json", json.clone())
+        .header(ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"))
 }
 
 /// Read the documentation
@@ -427,8 +428,15 @@ pub(crate) async fn first_page(_: &Call) -> HandlerResult {
     ),
 )]
 pub(crate) async fn file(call: &Call) -> HandlerResult {
-    swagger_file(call.param())
+    static DOCUMENT: LazyLock<Bytes> = LazyLock::new(|| to_json(&group_by_noun(openapi())));
+    match call.param() {
+        GROUPED => Ok(document_reply(&DOCUMENT)),
+        name => swagger_file(name),
+    }
 }
+
+/// The document that the pages show.
+const GROUPED: &str = "grouped.json";
 
 /// Gives the documentation an origin of its own. Its scripts come from a library, and without this they could sign with
 /// the keys that browsers keep for the voters of this node.
@@ -437,7 +445,8 @@ const SANDBOX: &str = "sandbox allow-scripts allow-popups allow-popups-to-escape
 fn swagger_file(name: &str) -> HandlerResult {
     static CONFIG: LazyLock<Arc<Config<'static>>> = LazyLock::new(|| {
         // The sandbox keeps the page from sending requests to the API, so it offers only their `curl` commands.
-        let config = Config::from("/openapi.json").supported_submit_methods([] as [&str; 0]);
+        let config =
+            Config::from(format!("/docs/{GROUPED}")).supported_submit_methods([] as [&str; 0]);
         Arc::new(config)
     });
     let file = utoipa_swagger_ui::serve(name, Arc::clone(&CONFIG)).map_err(|error| {

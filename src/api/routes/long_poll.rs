@@ -33,12 +33,15 @@ impl<'c> LongPoll<'c> {
         no: ProposalNo,
         parameters: &mut Query<'_>,
     ) -> Result<Self, Problem> {
-        let wait = wait_parameter(parameters)?;
-        Ok(Self {
+        Ok(Self::new(call, no, wait_parameter(parameters)?))
+    }
+
+    pub(super) fn new(call: &'c Call, no: ProposalNo, wait: Duration) -> Self {
+        Self {
             call,
             changes: call.service().changes.notifier_for(call.service(), no),
             deadline: Instant::now() + wait,
-        })
+        }
     }
 
     /// Subscribes to the next event. Call this before reading the proposal, so that no event is missed in between.

@@ -8,10 +8,9 @@ use aegis_answers::proposals::{
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
-    Archive, ArchiveError, FrozenTerms, Method, Outcome, Principal, ProposalNo, ProposalRecord,
-    ProposalType, Refusal, Status, query,
+    Archive, ArchiveError, FrozenTerms, Method, Outcome, Principal, ProblemCode, ProposalNo,
+    ProposalRecord, ProposalType, Refusal, Status, query,
 };
-use http::StatusCode;
 
 use super::submission;
 use crate::backend::Consistency;
@@ -29,7 +28,9 @@ use crate::service::ballots::is_open_by_own_clock;
 /// The author is the holder of the token, or the agent that signed the proposal. The proposal's document is the request
 /// body without `signature`, with sorted fields, without white space, and with numbers as you wrote them. The `digest`
 /// in the answer is its SHA-256. A repeated request with the same `Idempotency-Key`, or with the same `jti` in the
-/// signature, gets the first answer again.
+/// signature, gets the first answer again for 24 hours.
+///
+/// An unsigned proposal needs only `title`. A signed one also needs `description`, `type` and `content`.
 #[utoipa::path(
     post,
     path = aegis_answers::proposals::SUBMIT.template(),
@@ -46,7 +47,7 @@ pub(crate) async fn submit(call: &Call) -> HandlerResult {
 /// Submit a proposal and open voting at once
 ///
 /// Like `POST /proposals` with `open` set to `true` and the method `confidence_weighted`. Both are added to the
-/// document if they are absent.
+/// document if they are absent. With this method, ballots need a `justification`.
 ///
 /// May be called by an agent or an administrator.
 #[utoipa::path(
@@ -307,7 +308,7 @@ pub(crate) async fn secret_ballot(call: &Call) -> HandlerResult {
     let certificate = query::key_certificate(archive, no, ballot.round)?;
     let Some((form, certificate)) = frozen.ballot_form().zip(certificate) else {
         let detail = format!("{no} is not a secret vote; read `/proposals/{no}/voting` instead");
-        return Err(Problem::new(StatusCode::CONFLICT, "not_secret", detail));
+        return Err(Problem::new(ProblemCode::NotSecret, detail));
     };
     let body = SecretVoting {
         document: document_text(archive, no)?,
@@ -331,7 +332,7 @@ fn document_text(archive: &dyn Archive, no: ProposalNo) -> Result<String, Archiv
 
 /// The terms of a vote, and the claims of its ballots, while voting is open. Fails if the vote is secret: released
 /// programs would send a ballot that everybody can read.
-fn open_vote(
+pub(super) fn open_vote(
     call: &Call,
     archive: &dyn Archive,
     no: ProposalNo,

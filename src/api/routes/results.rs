@@ -1,14 +1,18 @@
 //! Results and decisions.
 
 use std::sync::Arc;
+use std::time::Duration;
 
 use aegis_answers::results::{Decision, DecisionList, ProposalResults};
+use aegis_answers::schema;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, ClosingRecord, DepartureCause, FullResult, Ordinal,
-    ProposalRecord, Refusal, query,
+    AgentId, Archive, ArchiveError, ClosingRecord, DepartureCause, FullResult, Ordinal, ProposalNo,
+    ProposalRecord, Refusal, Status, query,
 };
 use serde_json::value::RawValue;
 
+use super::long_poll::{LongPoll, wait_parameter};
+use crate::backend::Consistency;
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::query::encode;
@@ -19,17 +23,30 @@ const READERS_NAMED_MAX: usize = 100;
 /// Read a proposal's result
 ///
 /// The interim result while voting is open, and the final result afterwards. Fractions are truncated to 9 decimals.
+///
+/// With `wait`, the node answers once there is an `outcome`, and its certificate if the cluster has a committee. If the time is
+/// over first, you get the interim result.
 #[utoipa::path(
     get,
     path = aegis_answers::results::OF_PROPOSAL.template(),
     operation_id = "read_results",
     tag = "results",
-    params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
+    params(
+        ("id" = String, Path, description = "The proposal's id"),
+        super::parameters::ConsistencyParameter,
+        ("wait" = inline(Option<schema::Seconds>), Query, description = "How long to wait for the decision, at most 60 s"),
+    ),
     responses((status = 200, description = "The result", body = ProposalResults)),
 )]
 pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
-    let view = call.read(call.query()?.finish()?).await?;
+    let mut parameters = call.query()?;
+    let wait = wait_parameter(&mut parameters)?;
+    let consistency = parameters.finish()?;
+    if !wait.is_zero() {
+        await_decision(call, no, wait, consistency).await?;
+    }
+    let view = call.read(consistency).await?;
     let proposal =
         query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     let frozen = proposal.record.frozen.as_ref();
@@ -54,6 +71,29 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
         ..ProposalResults::new(&proposal, frozen, &document, full)
     };
     Ok(Reply::json(&results).at(index))
+}
+
+/// Returns at once for a draft, whose author may have forgotten to open it.
+async fn await_decision(
+    call: &Call,
+    no: ProposalNo,
+    wait: Duration,
+    mut consistency: Consistency,
+) -> Result<(), Problem> {
+    let long_poll = LongPoll::new(call, no, wait);
+    loop {
+        let change = long_poll.subscribe();
+        let proposal = query::proposal(&*call.read(consistency).await?.archive, no)?;
+        let record = proposal
+            .ok_or_else(|| Refusal::unknown_proposal(no))?
+            .record;
+        let is_pending = record.status == Status::Voting
+            || (!record.is_certified() && call.service().has_committee().await?);
+        if record.frozen.is_none() || !is_pending || !long_poll.wait_for_change(change).await {
+            return Ok(());
+        }
+        consistency = Consistency::Stale;
+    }
 }
 
 /// Returns the first electors who were made readers in the present round, as far as the caller may see them.

@@ -7,7 +7,7 @@ use aegis_answers::proposals::{self, ProposalSubmitted};
 use aegis_answers::{Text, Time};
 use aegis_crypto::canonicalize;
 use aegis_explain::DocumentEffect;
-use aegis_ledger::{LogIndex, Receipt};
+use aegis_ledger::{LogIndex, ProblemCode, Receipt};
 use serde_json::value::{RawValue, to_raw_value};
 
 use crate::problem::Problem;
@@ -36,7 +36,7 @@ pub(super) struct ProposalBody {
 impl ProposalBody {
     pub(super) fn parse(body: &[u8], fixed: &[(&'static str, &str)]) -> Result<Self, Problem> {
         let request: ProposalRequest<'_> = parse_json(body)?;
-        let document = document_of(body, fixed)?;
+        let document = document_of(&request, body, fixed)?;
         request.check_deadline()?;
         Ok(Self {
             document,
@@ -75,10 +75,24 @@ pub(super) fn reply_of(
     Ok(Reply::json(&body).created(location).at(index))
 }
 
-/// The proposal's document: the request body without `signature` and with the fields in `fixed`, in canonical form.
-fn document_of(body: &[u8], fixed: &[(&'static str, &str)]) -> Result<String, Problem> {
+/// The proposal's document: the request body without `signature` and with the defaults and the fields in `fixed`, in canonical form.
+fn document_of(
+    request: &ProposalRequest<'_>,
+    body: &[u8],
+    fixed: &[(&'static str, &str)],
+) -> Result<String, Problem> {
     let mut members: BTreeMap<Cow<'_, str>, &RawValue> = parse_json(body)?;
     members.remove("signature");
+    let defaults = request.defaults();
+    for (name, value) in &defaults {
+        if request.signature.is_some() && !members.contains_key(*name) {
+            let detail = format!(
+                "missing field `{name}`; a signed proposal needs `description`, `type` and `content`"
+            );
+            return Err(Problem::new(ProblemCode::InvalidJson, detail));
+        }
+        members.entry((*name).into()).or_insert(value);
+    }
     let is_secret = members
         .remove("secret")
         .is_some_and(|value| value.get() == "true");

@@ -9,8 +9,8 @@ use aegis_answers::votes::{
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_crypto::Digest;
 use aegis_ledger::{
-    Archive, ArchiveError, BallotRecord, CastReceipt, CheckedBallot, ProposalNo, ReceivedBallot,
-    Refusal, SignedBallot, VoteId, query,
+    Archive, ArchiveError, BallotRecord, CastReceipt, CheckedBallot, ProblemCode, ProposalNo,
+    ReceivedBallot, Refusal, SignedBallot, VoteId, lacks_reason, query,
 };
 use http::StatusCode;
 
@@ -32,6 +32,8 @@ const VOTES_MAX: usize = 1_000;
 ///
 /// The voter's signature is the only authentication that a vote needs. If you send the same signed ballot again, you
 /// get the first answer with the status 200.
+///
+/// `POST /proposals/{id}/ballot` writes the text to sign. To trust no node, write it yourself as follows.
 ///
 /// `signature` is a compact JWS that is signed with the voter's Ed25519 key. Its header needs `alg`, `typ` and `kid`,
 /// the thumbprint (RFC 7638) of the public key. It has these claims, and no others:
@@ -69,6 +71,38 @@ const VOTES_MAX: usize = 1_000;
 )]
 pub(crate) async fn cast(call: &Call) -> HandlerResult {
     let request: VoteRequest<'_> = call.json()?;
+    let ballot = check(request, call.backend().genesis().cluster_id())?;
+    let is_terse = is_terse(&ballot);
+    let (index, receipt) = call.service().cast(&call.identity, ballot).await?;
+    let status = if receipt.repeated {
+        StatusCode::OK
+    } else {
+        StatusCode::CREATED
+    };
+    let recorded = VoteRecorded {
+        warning: warning(call, is_terse, &receipt).await,
+        ..VoteRecorded::from(&receipt)
+    };
+    Ok(Reply::json(&recorded).status(status).at(index))
+}
+
+fn is_terse(ballot: &ReceivedBallot) -> bool {
+    !ballot.signed.is_encrypted()
+        && lacks_reason(
+            ballot.signed.ballot().confidence,
+            ballot.justification.as_deref(),
+        )
+}
+
+async fn warning(call: &Call, is_terse: bool, receipt: &CastReceipt) -> Option<String> {
+    let rules = &call.service().reason_rules;
+    is_terse
+        .then(|| rules.warning(&**call.backend(), receipt.vote.proposal))?
+        .await
+}
+
+/// Does all checks of a ballot that need no state of the cluster.
+fn check(request: VoteRequest<'_>, cluster_id: Digest) -> Result<ReceivedBallot, Problem> {
     let justification_len = request.justification.as_ref().map_or(0, |text| text.len());
     if justification_len > TEXT_BYTES_MAX {
         return Err(Problem::justification_too_long(
@@ -76,20 +110,6 @@ pub(crate) async fn cast(call: &Call) -> HandlerResult {
             TEXT_BYTES_MAX,
         ));
     }
-    let ballot = check(request, call.backend().genesis().cluster_id())?;
-    let (index, receipt) = call.service().cast(&call.identity, ballot).await?;
-    let status = if receipt.repeated {
-        StatusCode::OK
-    } else {
-        StatusCode::CREATED
-    };
-    Ok(Reply::json(&VoteRecorded::from(&receipt))
-        .status(status)
-        .at(index))
-}
-
-/// Does all checks of a ballot that need no state of the cluster.
-fn check(request: VoteRequest<'_>, cluster_id: Digest) -> Result<ReceivedBallot, Problem> {
     let signed = SignedBallot::parse(&request.signature)?;
     let ballot = signed.ballot();
     if ballot.cluster_id != cluster_id {
@@ -118,29 +138,22 @@ pub(crate) async fn cast_batch(call: &Call) -> HandlerResult {
     let body = call.body().clone();
     let parsed = tokio::task::spawn_blocking(move || parse_batch(&body, cluster_id));
     let ballots = parsed.await.map_err(Problem::task_failed)??;
-    let (index, results) = call.service().cast_all(&call.identity, ballots).await?;
-    let mut reply = Reply::json(&VoteResults {
-        results: results.into_iter().map(result_of).collect(),
-    });
-    reply.index = index;
-    Ok(reply)
-}
-
-fn result_of(cast: Result<CastReceipt, Problem>) -> VoteResult {
-    match cast {
-        Ok(receipt) => VoteResult {
-            status: if receipt.repeated { 200 } else { 201 },
-            vote_id: Some(Text(receipt.vote)),
-            code: None,
-            detail: None,
-        },
-        Err(problem) => VoteResult {
-            status: problem.status().as_u16(),
-            vote_id: None,
-            code: Some(problem.code().into()),
-            detail: Some(problem.detail().to_owned()),
-        },
+    let are_terse = Vec::from_iter(ballots.iter().map(|it| it.as_ref().is_ok_and(is_terse)));
+    let (index, receipts) = call.service().cast_all(&call.identity, ballots).await?;
+    let mut results = Vec::with_capacity(receipts.len());
+    for (receipt, is_terse) in receipts.into_iter().zip(are_terse) {
+        results.push(match receipt {
+            Ok(receipt) => Ok(VoteResult {
+                status: if receipt.repeated { 200 } else { 201 },
+                vote_id: Some(Text(receipt.vote)),
+                code: None,
+                detail: None,
+                warning: warning(call, is_terse, &receipt).await,
+            }),
+            Err(problem) => Err(problem),
+        });
     }
+    Ok(Reply::of_batch(index, results))
 }
 
 fn parse_batch(
@@ -150,7 +163,9 @@ fn parse_batch(
     let batch: VoteBatch<'_> = parse_json(body)?;
     batch::check_len("votes", batch.votes.len())?;
     let votes = batch.votes.into_iter();
-    Ok(votes.map(|request| check(request, cluster_id)).collect())
+    Ok(votes
+        .map(|json| check(parse_json(json.get().as_bytes())?, cluster_id))
+        .collect())
 }
 
 /// Read a vote
@@ -196,7 +211,7 @@ pub(crate) async fn prove(call: &Call) -> HandlerResult {
         let counted = query::counted_ballot(archive, vote, record.round)?;
         let counted = counted.ok_or_else(|| {
             let detail = format!("the round of {vote} is not closed yet");
-            Problem::new(StatusCode::NOT_FOUND, "not_counted", detail)
+            Problem::new(ProblemCode::NotCounted, detail)
         })?;
         let proof = trees.read(archive, &counted)?.prove(&counted)?;
         Ok(CountedVote::new(&counted, proof))

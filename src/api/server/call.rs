@@ -8,7 +8,8 @@ use aegis_crypto::{Hasher, JsonLimits, from_slice_strict};
 use aegis_http::Holder;
 use aegis_ledger::{
     AgentId, Archive, Command, DEFAULT_SPACE, ErasureNo, LogIndex, Name, Ordered, Principal,
-    ProposalNo, ReadAccess, Receipt, Refusal, SpaceId, TokenNo, Visible, VoteId, query,
+    ProblemCode, ProposalNo, ReadAccess, Receipt, Refusal, SpaceId, TokenNo, Visible, VoteId,
+    query,
 };
 use bytes::Bytes;
 use http::header::AUTHORIZATION;
@@ -94,12 +95,12 @@ impl Call {
         parse_json(&self.body)
     }
 
-    /// Parses an optional request body.
+    /// Parses an optional request body. Generated clients send `null` for none.
     pub(crate) fn optional_json<'a, T: Deserialize<'a>>(&'a self) -> Result<Option<T>, Problem> {
         if self.body.is_empty() {
             return Ok(None);
         }
-        self.json().map(Some)
+        self.json()
     }
 
     /// The query parameters, except for `space`, which works in the same way for all reads.
@@ -159,14 +160,14 @@ impl Call {
     pub(crate) fn token(&self) -> Result<TokenNo, Problem> {
         self.parsed(|token| {
             let detail = format!("there is no token {token}");
-            Problem::new(http::StatusCode::NOT_FOUND, "unknown_token", detail)
+            Problem::new(ProblemCode::UnknownToken, detail)
         })
     }
 
     pub(crate) fn node(&self) -> Result<NodeNumber, Problem> {
         self.parsed(|node| {
             let detail = format!("there is no member {node}");
-            Problem::new(http::StatusCode::NOT_FOUND, "unknown_member", detail)
+            Problem::new(ProblemCode::UnknownMember, detail)
         })
     }
 
@@ -307,7 +308,7 @@ impl Call {
     /// The `signature` in a body that has no other fields.
     pub(crate) fn signature(&self) -> Result<Option<Cow<'_, str>>, Problem> {
         let request: Option<OrderBody<'_>> = self.optional_json()?;
-        Ok(request.map(|request| request.signature))
+        Ok(request.and_then(|request| request.signature))
     }
 
     /// Carries out a command on behalf of `principal`.
@@ -363,7 +364,7 @@ pub fn parse_json<'a, T: Deserialize<'a>>(body: &'a [u8]) -> Result<T, Problem> 
 
 pub(crate) fn unknown_vote(vote: &str) -> Problem {
     let detail = format!("there is no vote {vote}");
-    Problem::new(http::StatusCode::NOT_FOUND, "unknown_vote", detail)
+    Problem::new(ProblemCode::UnknownVote, detail)
 }
 
 #[cfg(test)]

@@ -4,18 +4,20 @@ use std::fmt;
 use std::net::IpAddr;
 use std::panic::AssertUnwindSafe;
 use std::sync::Arc;
+use std::sync::atomic::Ordering;
 use std::time::{Duration, Instant};
 
 use aegis_http::{Holder, RequestSource, body};
+use aegis_ledger::ProblemCode;
 use axum::body::Body;
 use axum::extract::Request;
 use axum::response::Response;
 use futures::FutureExt as _;
 use http::request::Parts;
-use http::{HeaderValue, Method, StatusCode, Version};
+use http::{HeaderName, HeaderValue, Method, StatusCode, Version};
 
 use super::call::Call;
-use super::reply::{CommonHeaders, HandlerResult, Reply, X_REQUEST_ID};
+use super::reply::{CommonHeaders, Reply, X_REQUEST_ID};
 use super::route::{MeasuredRoute, RouteTimeout, count};
 use super::traced::Traced;
 use crate::edge::Edge;
@@ -23,6 +25,7 @@ use crate::problem::Problem;
 
 /// The maximum length of a request id that a client chooses, in bytes.
 const REQUEST_ID_BYTES_MAX: usize = 64;
+const REPLAYED: HeaderName = HeaderName::from_static("idempotent-replayed");
 /// The timeout of an operation that reads the whole state.
 const WHOLE_STATE_TIMEOUT: Duration = Duration::from_secs(600);
 /// Routes that monitoring, load balancers and health checks request every few seconds. Their successful requests are
@@ -57,8 +60,7 @@ pub(crate) async fn dispatch(
         RouteTarget::Found(operation, param) => {
             let traced = Traced::begin(edge.settings.traces, &head, operation.route.path);
             let ran = run(&edge, &operation, param, source, head, incoming);
-            let (outcome, principal) = traced.within(ran).await;
-            let reply = outcome.unwrap_or_else(refuse);
+            let (reply, principal) = traced.within(ran).await;
             traced.end(reply.status);
             (Some(operation), reply, principal)
         }
@@ -110,7 +112,7 @@ async fn run(
     source: RequestSource,
     head: Parts,
     incoming: Body,
-) -> (HandlerResult, Option<Holder>) {
+) -> (Reply, Option<Holder>) {
     let _in_flight = InFlight::begin(&edge.in_flight);
     let limits = edge.settings.http;
     let route = &operation.route;
@@ -121,7 +123,7 @@ async fn run(
     // The memory that is reserved for the body stays reserved until the request is answered.
     let (body, _share) = match received {
         Ok(received) => (received.bytes, received.share),
-        Err(refusal) => return (Err(refusal.into()), None),
+        Err(refusal) => return (refuse(refusal.into()), None),
     };
     let time_limit = match route.time_limit {
         RouteTimeout::Request => limits.request_timeout,
@@ -159,11 +161,14 @@ async fn run(
                  same signed bytes or the same Idempotency-Key again",
                 time_limit.as_secs()
             );
-            let status = StatusCode::GATEWAY_TIMEOUT;
-            Err(Problem::new(status, "timed_out", detail))
+            Err(Problem::new(ProblemCode::TimedOut, detail))
         }
     };
-    (outcome, call.identity.authenticated().cloned())
+    let mut reply = outcome.unwrap_or_else(refuse);
+    if call.identity.is_replayed.load(Ordering::Relaxed) {
+        reply = reply.header(REPLAYED, HeaderValue::from_static("true"));
+    }
+    (reply, call.identity.authenticated().cloned())
 }
 
 /// Counts a request as in progress until this value is dropped, which also happens if the client disconnects.

@@ -6,7 +6,7 @@ use std::task::{Context, Poll};
 
 use aegis_answers::erasures::ErasureOrdered;
 use aegis_answers::proposals::ProposalStepped;
-use aegis_answers::{Text, Time};
+use aegis_answers::{ProblemDocument, Text, Time};
 use aegis_http::HttpRefusal;
 use aegis_ledger::{LogIndex, Receipt};
 use bytes::Bytes;
@@ -119,6 +119,30 @@ impl Reply {
         reply.index = problem.index();
         reply.headers.extend(problem.header().cloned());
         reply
+    }
+
+    /// Answers a batch. A refused item is the problem document that a single request would have got.
+    pub(crate) fn of_batch<T: Serialize>(
+        index: Option<LogIndex>,
+        results: impl IntoIterator<Item = Result<T, Problem>>,
+    ) -> Self {
+        #[derive(Serialize)]
+        #[serde(untagged)]
+        enum BatchItem<T> {
+            Accepted(T),
+            Refused(Box<ProblemDocument>),
+        }
+        let items = results.into_iter().map(|result| match result {
+            Ok(receipt) => BatchItem::Accepted(receipt),
+            Err(problem) => BatchItem::Refused(Box::new(problem.document())),
+        });
+        Self {
+            index,
+            ..Self::json(&std::collections::BTreeMap::from([(
+                "results",
+                Vec::from_iter(items),
+            )]))
+        }
     }
 
     /// Adds the headers that all answers have.

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use aegis_answers::agents;
 use aegis_http::RequestSource;
 use axum::Extension;
 use axum::extract::rejection::RawPathParamsRejection;
@@ -20,9 +21,18 @@ use crate::edge::Edge;
 pub(crate) fn app(edge: Arc<Edge>, routes: Vec<Route>) -> axum::Router {
     let mut paths: BTreeMap<(PathBase, &'static str), MethodRouter<Arc<Edge>>> = BTreeMap::new();
     for route in routes {
-        let methods = paths.remove(&(route.under, route.path)).unwrap_or_default();
-        let key = (route.under, route.path);
-        paths.insert(key, serve_operation(methods, MeasuredRoute::new(route)));
+        let operation = Arc::new(MeasuredRoute::new(route));
+        let Route { under, path, .. } = operation.route;
+        // Axum chooses a path before a method, so the path of the batch would hide the agent that is called `batch`.
+        let hidden = (path == agents::READ.template())
+            .then_some((agents::REGISTER_BATCH.template(), Some("batch")));
+        for (path, param) in [(path, None)].into_iter().chain(hidden) {
+            let methods = paths.remove(&(under, path)).unwrap_or_default();
+            paths.insert(
+                (under, path),
+                serve_operation(methods, Arc::clone(&operation), param),
+            );
+        }
     }
     let mut app = axum::Router::new();
     for ((under, path), methods) in paths {
@@ -43,11 +53,11 @@ pub(crate) fn app(edge: Arc<Edge>, routes: Vec<Route>) -> axum::Router {
 /// 9110, section 9.3.2).
 fn serve_operation(
     methods: MethodRouter<Arc<Edge>>,
-    operation: MeasuredRoute,
+    operation: Arc<MeasuredRoute>,
+    fixed_param: Option<&'static str>,
 ) -> MethodRouter<Arc<Edge>> {
     let filter = MethodFilter::try_from(operation.route.method.clone())
         .expect("the table names common methods");
-    let operation = Arc::new(operation);
     methods.on(
         filter,
         move |State(edge): State<Arc<Edge>>,
@@ -56,7 +66,12 @@ fn serve_operation(
               request: Request| async move {
             match params {
                 Ok(params) => {
-                    let param = params.iter().next().map(|(_, text)| text.to_owned());
+                    let param = params
+                        .iter()
+                        .next()
+                        .map(|(_, text)| text)
+                        .or(fixed_param)
+                        .map(str::to_owned);
                     dispatch(edge, RouteTarget::Found(operation, param), request, source).await
                 }
                 // No route has a path that is not UTF-8.

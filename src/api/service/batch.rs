@@ -66,7 +66,7 @@ mod tests {
         let merged = positions.fill(vec![Ok(10), Err(refusal), Ok(30)]).unwrap();
         let shown: Vec<_> = merged
             .iter()
-            .map(|item| item.as_ref().map_err(|problem| problem.code()))
+            .map(|item| item.as_ref().map_err(|problem| problem.code().as_str()))
             .collect();
         assert_eq!(
             shown,

@@ -1,6 +1,7 @@
 //! The caller of an operation, and the idempotency key of the request.
 
 use std::sync::OnceLock;
+use std::sync::atomic::AtomicBool;
 
 use aegis_crypto::Digest;
 use aegis_http::Holder;
@@ -31,6 +32,8 @@ pub(crate) struct CallerIdentity {
     authenticated: OnceLock<Holder>,
     /// The holder of the request's token.
     bearer: OnceLock<Holder>,
+    /// Whether the caller gets the stored answer to an earlier request.
+    pub(crate) is_replayed: AtomicBool,
 }
 
 /// The caller whose rates count.
@@ -49,6 +52,7 @@ impl CallerIdentity {
             client,
             authenticated: OnceLock::new(),
             bearer: OnceLock::new(),
+            is_replayed: AtomicBool::new(false),
         }
     }
 

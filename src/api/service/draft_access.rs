@@ -6,8 +6,7 @@ use std::time::Duration;
 
 use aegis_drafts::Actor;
 use aegis_explain::ProblemReason;
-use aegis_ledger::{AgentId, AgentRecord, Archive, Principal, Role, SpaceId, query};
-use http::StatusCode;
+use aegis_ledger::{AgentId, AgentRecord, Archive, Principal, ProblemCode, Role, SpaceId, query};
 
 use super::{CallerIdentity, Service};
 use crate::backend::{Consistency, LedgerView};
@@ -132,7 +131,7 @@ impl Service {
         }
         let detail = "no leader has answered this node for over 7 days, so it does not know who is still a member; \
                       send the request to another node";
-        let outdated = Problem::new(StatusCode::SERVICE_UNAVAILABLE, "rights_outdated", detail);
+        let outdated = Problem::new(ProblemCode::RightsOutdated, detail);
         let confirmed = self.backend.view(Consistency::Linearizable).await;
         confirmed.map_err(|_| outdated.retry_after(Duration::from_secs(60)))
     }

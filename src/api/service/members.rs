@@ -1,8 +1,7 @@
 //! Adds, moves, promotes and removes nodes. Changes that could stop the cluster are refused unless they are forced.
 
 use aegis_crypto::SeatCount;
-use aegis_ledger::query;
-use http::StatusCode;
+use aegis_ledger::{ProblemCode, query};
 
 use super::Service;
 use crate::backend::{
@@ -12,7 +11,7 @@ use crate::problem::Problem;
 use crate::quorum::{QuorumOutlook, VoterChange, outlook, seats_left_without};
 
 fn quorum_risk(detail: String) -> Problem {
-    Problem::new(StatusCode::CONFLICT, "quorum_risk", detail)
+    Problem::new(ProblemCode::QuorumRisk, detail)
 }
 
 /// Fails if another member answers at one of these addresses. The addresses of a silent member are free, so that a new
@@ -118,8 +117,7 @@ impl Service {
                 quorum.answering, quorum.voters, quorum.needed
             ))),
             QuorumOutlook::Lost(quorum) => Err(Problem::new(
-                StatusCode::CONFLICT,
-                "quorum_lost",
+                ProblemCode::QuorumLost,
                 format!(
                     "after this change, {} of {} voters would be reachable, and at least {} must be, so the \
                      change could not be committed; repair a voter or remove a silent one first",

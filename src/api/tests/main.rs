@@ -19,6 +19,7 @@ mod contract;
 mod costs;
 mod events;
 mod exports;
+mod first_vote;
 mod governance;
 mod hostile;
 mod input;

@@ -16,6 +16,7 @@ use aegis_client::{Client, ClientError, NodeAnswer};
 use aegis_ledger::{AgentId, Ppb};
 use clap::{Args, Subcommand};
 
+use crate::analyser;
 use crate::connection::context::Context;
 use crate::terminal::console::{bar, plain};
 use crate::terminal::failure::Failure;
@@ -49,6 +50,8 @@ enum AnalysisCommand {
     Newcomers(sybil::NewcomersArgs),
     /// List the decisions that would have been different without some agents, and propose rollbacks
     Tipped(sybil::TippedArgs),
+    /// Let a language model report suspicious reasons of voters
+    Reasons(Box<analyser::AnalyserArgs>),
 }
 
 #[derive(Debug, Subcommand)]
@@ -146,7 +149,9 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AnalysisArgs) -> Resul
     let count = args.proposals.unwrap_or(PROPOSALS_DEFAULT);
     if !matches!(
         args.what,
-        AnalysisCommand::Outcomes(_) | AnalysisCommand::Voters(VoterAnalysis::Health)
+        AnalysisCommand::Outcomes(_)
+            | AnalysisCommand::Reasons(_)
+            | AnalysisCommand::Voters(VoterAnalysis::Health)
     ) {
         note_deleted_ballots(context, &client).await?;
     }
@@ -154,6 +159,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AnalysisArgs) -> Resul
         AnalysisCommand::Voters(what) => show(context, &client, what, count).await,
         AnalysisCommand::Outcomes(it) => outcomes::run(context, &client, it, args.proposals).await,
         AnalysisCommand::Newcomers(it) => sybil::newcomers(context, &client, it, count).await,
+        AnalysisCommand::Reasons(it) => analyser::run(context, it).await,
         AnalysisCommand::Tipped(it) => sybil::tipped(context, &client, it, args.proposals).await,
     }
 }

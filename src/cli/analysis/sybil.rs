@@ -196,6 +196,6 @@ fn next_step<'d>(decisions: impl Iterator<Item = &'d TippedDecision> + Clone) ->
     let rollback = decisions.filter_map(|it| it.rollback_id).next()?;
     Some(format!(
         "Remove these agents before voting opens on a rollback, or they can vote on it. Then open it, for example with \
-         `aegis proposals open {rollback}`."
+         `aegis proposal open {rollback}`."
     ))
 }

@@ -1,4 +1,4 @@
-//! `aegis checkpoint`: downloads the newest checkpoint of the transparency log that a quorum has signed.
+//! `aegis audit checkpoint`: downloads the newest checkpoint of the transparency log that a quorum has signed.
 
 mod compare;
 mod witness;

@@ -10,9 +10,11 @@ use serde_json::{Map, Value, json};
 
 use crate::author::propose::Author;
 use crate::connection::context::Context;
+use crate::connection::orders::OrderSigner;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
+use crate::voter::acts::tiers;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum PolicyCommand {
@@ -31,11 +33,15 @@ pub(crate) enum PolicyCommand {
         #[arg(long)]
         open: bool,
     },
+    /// List the tiers of your space, by which large amounts need more votes or approvals
+    #[command(args = OrderSigner::ignored())]
+    Tiers,
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &PolicyCommand) -> Result<(), Failure> {
     let client = context.client()?;
     match command {
+        PolicyCommand::Tiers => tiers::list(context, &client).await,
         PolicyCommand::List => {
             let answer = client.policies().await?;
             let policies: Vec<_> = answer.policies.iter().map(rules_by_name).collect();

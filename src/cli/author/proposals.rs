@@ -1,4 +1,4 @@
-//! `aegis proposals`: lists proposals, moves them forward, and downloads their certificates.
+//! `aegis proposal`: lists proposals, moves them forward, and downloads their certificates.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -29,17 +29,8 @@ use crate::{auditor::verify, voter::show};
 
 const BAR_CHARS: usize = 10;
 
-#[derive(Debug, Args)]
-#[command(args_conflicts_with_subcommands = true)]
-pub(crate) struct ProposalsArgs {
-    #[command(subcommand)]
-    command: Option<ProposalsCommand>,
-    #[command(flatten)]
-    list: ProposalListArgs,
-}
-
 #[derive(Debug, Subcommand)]
-enum ProposalsCommand {
+pub(crate) enum ProposalsCommand {
     /// List proposals (the default)
     List(ProposalListArgs),
     /// Show a proposal, who can vote, when voting ends, and how to vote
@@ -103,7 +94,7 @@ enum ProposalsCommand {
 
 /// The round of a proposal.
 #[derive(Clone, Copy, Debug, Args)]
-struct RoundArg {
+pub(crate) struct RoundArg {
     /// The voting round; by default the last one
     #[arg(long, value_name = "N")]
     round: Option<u32>,
@@ -111,7 +102,7 @@ struct RoundArg {
 
 /// Where to write a download, and whether to wait for it.
 #[derive(Debug, Args)]
-struct Destination {
+pub(crate) struct Destination {
     /// The file to create; by default standard output
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
@@ -137,7 +128,7 @@ impl Destination {
 }
 
 #[derive(Debug, Args)]
-struct ProposalListArgs {
+pub(crate) struct ProposalListArgs {
     /// Only proposals with this status; `active` stands for all that are not decided
     #[arg(long)]
     status: Option<String>,
@@ -158,27 +149,29 @@ struct ProposalListArgs {
     cursor: Option<String>,
 }
 
-pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Result<(), Failure> {
+pub(crate) async fn run(
+    context: &mut Context<'_>,
+    command: &ProposalsCommand,
+) -> Result<(), Failure> {
     let client = context.client()?;
-    match &args.command {
-        None => list(context, &client, &args.list).await,
-        Some(ProposalsCommand::List(args)) => list(context, &client, args).await,
-        Some(ProposalsCommand::Show { proposal, agent }) => {
+    match command {
+        ProposalsCommand::List(args) => list(context, &client, args).await,
+        ProposalsCommand::Show { proposal, agent } => {
             show::run(context, &client, proposal, agent.as_ref()).await
         }
-        Some(ProposalsCommand::Review(args)) => args.take(context, &client, Step::Review).await,
-        Some(ProposalsCommand::Open(args)) => args.take(context, &client, Step::Open).await,
-        Some(ProposalsCommand::Cancel(args)) => args.take(context, &client, Step::Cancel).await,
-        Some(ProposalsCommand::Tally(args)) => args.take(context, &client, Step::Tally).await,
-        Some(ProposalsCommand::Execute(args)) => args.take(context, &client, Step::Execute).await,
-        Some(ProposalsCommand::Rounds { proposal }) => rounds(context, &client, proposal).await,
-        Some(ProposalsCommand::Certificate {
+        ProposalsCommand::Review(args) => args.take(context, &client, Step::Review).await,
+        ProposalsCommand::Open(args) => args.take(context, &client, Step::Open).await,
+        ProposalsCommand::Cancel(args) => args.take(context, &client, Step::Cancel).await,
+        ProposalsCommand::Tally(args) => args.take(context, &client, Step::Tally).await,
+        ProposalsCommand::Execute(args) => args.take(context, &client, Step::Execute).await,
+        ProposalsCommand::Rounds { proposal } => rounds(context, &client, proposal).await,
+        ProposalsCommand::Certificate {
             proposal,
             round,
             with_result,
             accept_founding,
             destination,
-        }) => {
+        } => {
             destination
                 .await_certificate(context, &client, proposal)
                 .await?;
@@ -193,14 +186,14 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ProposalsArgs) -> Resu
             };
             save(context, stream, destination, hint).await
         }
-        Some(ProposalsCommand::Bundle {
+        ProposalsCommand::Bundle {
             proposal,
             round,
             destination,
             justifications,
             author_signature,
             post_quantum,
-        }) => {
+        } => {
             destination
                 .await_certificate(context, &client, proposal)
                 .await?;

@@ -450,8 +450,8 @@ mod tests {
     fn typed(words: &[&str]) -> Result<Value, clap::Error> {
         use clap::Parser as _;
         let words = ["aegis", "propose", "--title", "Lunch"].iter().chain(words);
-        match crate::args::Args::try_parse_from(words)?.command {
-            crate::args::CliCommand::Propose(args) => {
+        match crate::line::args::Args::try_parse_from(words)?.command {
+            crate::line::args::CliCommand::Propose(args) => {
                 let document = args.flags.document(
                     &args.election,
                     args.settings
@@ -613,7 +613,7 @@ mod tests {
             "--opens",
             "2027-01-04T09:00Z",
         ];
-        let both = <crate::args::Args as clap::Parser>::try_parse_from(words);
+        let both = <crate::line::args::Args as clap::Parser>::try_parse_from(words);
         assert!(both.is_err(), "--file was accepted together with a setting");
     }
 

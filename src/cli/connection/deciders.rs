@@ -49,7 +49,9 @@ pub(crate) fn render(deciders: &Deciders) -> String {
         writeln!(text, "WARNING    {}: {}", missing.problem, missing.remedy)
             .expect("writing to a string cannot fail");
     } else if deciders.decided_by == DecidedBy::Residents {
-        text.push_str("           Administrators can name deciders: `aegis act name-deciders`\n");
+        text.push_str(
+            "           Administrators can name deciders: `aegis cluster name-deciders`\n",
+        );
     }
     if let Some(next) = &deciders.next {
         let refused = match next.refused_by.as_slice() {
@@ -58,7 +60,7 @@ pub(crate) fn render(deciders: &Deciders) -> String {
         };
         writeln!(
             text,
-            "DECIDERS   from {} on: {}, unless more than half of the present deciders run `aegis act \
+            "DECIDERS   from {} on: {}, unless more than half of the present deciders run `aegis cluster \
              refuse-deciders`{refused}",
             local(next.from.timestamp()),
             listed(&next.deciders),
@@ -70,7 +72,7 @@ pub(crate) fn render(deciders: &Deciders) -> String {
         writeln!(
             text,
             "NEW KEY    somebody else gave {agent} a key, which counts for the cluster's decisions from {} on; \
-             {agent} can refuse it: `aegis act refuse-key {agent} {kid}`",
+             {agent} can refuse it: `aegis agent refuse-key {agent} {kid}`",
             local(key.counts_from.timestamp()),
         )
         .expect("writing to a string cannot fail");
@@ -118,6 +120,6 @@ mod tests {
             shown.contains("refused by ann\nNEW KEY    somebody else gave ben a key"),
             "{shown}"
         );
-        assert!(shown.contains(&format!("`aegis act refuse-key ben {KID}`")));
+        assert!(shown.contains(&format!("`aegis agent refuse-key ben {KID}`")));
     }
 }

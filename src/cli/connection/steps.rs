@@ -1,4 +1,4 @@
-//! The steps of a proposal's life cycle, such as `aegis proposals open`.
+//! The steps of a proposal's life cycle, such as `aegis proposal open`.
 
 use aegis_client::Client;
 use aegis_explain::ignored_delegations;

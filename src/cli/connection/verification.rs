@@ -55,7 +55,7 @@ impl VerifiedFiles<'_> {
                 );
                 Failure::say(Exit::Failed, what).advise(format_args!(
                     "download it again, and do not change the file:\n  \
-                     aegis proposals certificate {proposal} --out {shown}"
+                     aegis proposal certificate {proposal} --out {shown}"
                 ))
             }
             VerifyError::UnknownEpoch { epoch, newest } => {

@@ -1,4 +1,4 @@
-//! `aegis comment`: reads and writes the comments on a proposal or a draft.
+//! `aegis proposal comment`: reads and writes the comments on a proposal or a draft.
 
 use aegis_answers::comments::{CommentedPassage, DraftField, NewComment};
 use aegis_answers::drafts::Draft;

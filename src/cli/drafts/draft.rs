@@ -31,7 +31,7 @@ pub(crate) struct DraftArgs {
 #[derive(Debug, Subcommand)]
 enum DraftCommand {
     /// Start a draft, and print its id
-    New(NewDraftArgs),
+    Create(NewDraftArgs),
     /// List the drafts of your space
     List,
     /// Show a draft with its suggestions and comments
@@ -166,7 +166,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &DraftArgs) -> Result<(
     let member = args.member.connect(context).await?;
     let drafts = member.drafts().await?;
     match &args.command {
-        DraftCommand::New(args) => create(context, drafts, args.draft(&member).await?).await,
+        DraftCommand::Create(args) => create(context, drafts, args.draft(&member).await?).await,
         DraftCommand::Import { file } => create(context, drafts, read_export(file)?).await,
         DraftCommand::Export { id } => export(context, drafts, id).await,
         DraftCommand::List => list(context, drafts).await,

@@ -25,12 +25,12 @@ enum SharedCommand {
     /// List the shared objects of your space
     List,
     /// Print a value; a set has one item on each line
-    Get {
+    Show {
         /// The object's name
         name: String,
     },
     /// Create an empty object
-    New {
+    Create {
         /// The object's name
         name: String,
         /// The object's type
@@ -108,8 +108,10 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SharedArgs) -> Result<
             context.console.note(format_args!("Deleted {name}."));
             return Ok(());
         }
-        SharedCommand::Get { name } => drafts.read_shared(name).await?,
-        SharedCommand::New { name, kind } => drafts.register_shared(name, (*kind).into()).await?,
+        SharedCommand::Show { name } => drafts.read_shared(name).await?,
+        SharedCommand::Create { name, kind } => {
+            drafts.register_shared(name, (*kind).into()).await?
+        }
         SharedCommand::Add { name, value, kind } => {
             let change = addition(drafts, name, value, kind.map(Into::into)).await?;
             drafts.change_shared(name, change).await?

@@ -27,7 +27,7 @@ impl From<GateError> for Failure {
                 return failure_of(ending, &approval).advise("the command did not run");
             }
             GateError::MayNotOverride { ref rule, .. } => {
-                let advice = format!("`aegis approvals rules {rule}` shows who may");
+                let advice = format!("`aegis approval rules {rule}` shows who may");
                 return Self::failed(error).advise(advice);
             }
             GateError::DamagedTicket => return Self::failed(error),

@@ -71,7 +71,7 @@ pub(crate) struct GateArgs {
     /// Also ask all current members of this group, except you
     #[arg(long = "group", value_name = "NAME")]
     groups: Vec<Name>,
-    /// Ask the people whom this approval rule names; `aegis approvals rules` lists the rules
+    /// Ask the people whom this approval rule names; `aegis approval rules` lists the rules
     #[arg(long, value_name = "NAME", conflicts_with_all = ["need", "of", "groups"])]
     rule: Option<Name>,
     /// In an emergency, run the command at once, without the approvals that --rule asks for. Everybody in the space is
@@ -267,7 +267,7 @@ async fn explain_refusal(args: &GateArgs, client: &Client, failure: Failure) -> 
     match group_among(&agents, &args.of) {
         Some(group) => failure.advise(format_args!(
             "{group} is a group. Ask its members with --group {group}, or follow a rule with --rule NAME; `aegis \
-             approvals rules` lists the rules"
+             approval rules` lists the rules"
         )),
         None => failure,
     }

@@ -78,7 +78,7 @@ fn report_override(
         }
         Err(failure) => {
             context.console.note(format_args!(
-            "the override is not recorded yet: {failure}\nonce the cluster answers again, run: aegis approvals \
+            "the override is not recorded yet: {failure}\nonce the cluster answers again, run: aegis approval \
              record-override {}",
             file.display()
         ));

@@ -4,7 +4,6 @@ use std::env;
 use std::path::{Path, PathBuf};
 
 use aegis_answers::agents::{self, Agent, AgentRegistered};
-use aegis_answers::tokens::TokenRequest;
 use aegis_client::{Client, CommandSigner, NewAgent, home};
 use aegis_crypto::Kid;
 use aegis_crypto::claims::AgentType;
@@ -20,7 +19,6 @@ use crate::connection::context::{Context, show_list};
 use crate::connection::electors::confirm_departure;
 use crate::connection::orders::{OrderSigner, REGISTRAR_KEY};
 use crate::connection::space::changed_agent;
-use crate::operator::token;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
@@ -37,7 +35,7 @@ pub(crate) enum AgentCommand {
     Register(RegisterArgs),
     /// List agents
     ///
-    /// The list does not include removed guests, such as the voters of `aegis import`.
+    /// The list does not include removed guests, such as the voters of `aegis election import`.
     List,
     /// Show an agent
     Show {
@@ -48,7 +46,7 @@ pub(crate) enum AgentCommand {
     Remove {
         /// The agent's id
         id: AgentId,
-        /// Also remove guest agents that an interrupted `aegis import` left behind
+        /// Also remove guest agents that an interrupted `aegis election import` left behind
         #[arg(long)]
         guests: bool,
         #[command(flatten)]
@@ -66,7 +64,7 @@ pub(crate) enum AgentCommand {
         by: OrderSigner,
     },
     /// Revoke a key of an agent, for example after a device was lost
-    EndKey {
+    RevokeKey {
         /// The agent's id
         id: AgentId,
         /// The key's id (kid), from `aegis agent show`
@@ -83,14 +81,6 @@ pub(crate) enum AgentCommand {
         name: String,
         #[command(flatten)]
         by: OrderSigner,
-    },
-    /// Issue an API token for an agent
-    Token {
-        /// The agent's id
-        id: AgentId,
-        /// The file to create for the token (mode 0600)
-        #[arg(long, value_name = "FILE")]
-        out: PathBuf,
     },
     /// Export everything that the cluster has stored about an agent, as a JSON object on each line
     ///
@@ -215,7 +205,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
                 .console
                 .show(&added, format_args!("Added a key to {id}."))
         }
-        AgentCommand::EndKey { id, kid, by } => {
+        AgentCommand::RevokeKey { id, kid, by } => {
             let id = &changed_agent(context, &client, id).await?;
             confirm_touched(context, &client, id).await?;
             let (agent, kid) = (id.clone(), *kid);
@@ -234,14 +224,6 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &AgentCommand) -> Re
             context
                 .console
                 .show_answer(&answer, format_args!("Renamed {id} to {}.", plain(name)))
-        }
-        AgentCommand::Token { id, out } => {
-            let id = changed_agent(context, &client, id).await?;
-            let request = TokenRequest {
-                agent_id: Some(id.clone()),
-                ..TokenRequest::default()
-            };
-            token::issue(context, &client, &request, id.as_str(), out).await
         }
         AgentCommand::Export { id, out } => {
             let id = home::agent(&client, id).await?;
@@ -390,7 +372,7 @@ async fn warn_unattested(
         "{id} cannot vote yet: in a cluster with a committee, only agents that the registrar has attested vote.\n\
          Add an attested key, and revoke this one:\n  \
          aegis agent add-key {id} --new-key FILE --registrar-key FILE\n  \
-         aegis agent end-key {id} {kid} --registrar-key FILE"
+         aegis agent revoke-key {id} {kid} --registrar-key FILE"
     ));
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! `aegis autopilot`: shows which voting nodes are dead, and what replaces them.
+//! `aegis cluster autopilot`: shows which voting nodes are dead, and what replaces them.
 
 mod seats;
 

@@ -1,4 +1,4 @@
-//! `aegis config`: checks configuration files.
+//! `aegis cluster config`: checks configuration files.
 
 use std::path::PathBuf;
 

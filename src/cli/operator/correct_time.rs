@@ -103,7 +103,7 @@ pub(crate) async fn run(
     }
     context.console.line(format_args!(
         "\nThese votes closed while clocks were ahead, some perhaps before everybody had voted. Their results \
-         still hold: appeal against them (`aegis act appeal`), or propose the same again.\n{table}"
+         still hold: appeal against them (`aegis proposal appeal create`), or propose the same again.\n{table}"
     ));
     Ok(())
 }

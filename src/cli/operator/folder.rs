@@ -1,4 +1,4 @@
-//! `aegis folder`: the node's half of the commands with `--through`.
+//! `aegis cluster folder`: the node's half of the commands with `--through`.
 
 use std::io;
 use std::path::PathBuf;
@@ -22,7 +22,7 @@ pub(crate) enum FolderCommand {
     State(FolderArgs),
     /// Write a backup of the stopped node's data to standard output
     Backup {
-        /// The log index of the data, from `aegis folder state`
+        /// The log index of the data, from `aegis cluster folder state`
         index: u64,
         #[command(flatten)]
         folder: FolderArgs,

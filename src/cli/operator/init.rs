@@ -286,7 +286,7 @@ fn start_command(folder: &ClusterFolder, node: &NodePlan) -> Option<String> {
     let dir = Some(folder.node(node.id)).filter(|dir| dir.exists())?;
     Some(match node.own_keys {
         Some(_) => format!(
-            "tar -C {} -c . | aegis folder take && aegis serve",
+            "tar -C {} -c . | aegis cluster folder take && aegis serve",
             dir.display()
         ),
         None => format!(

@@ -290,12 +290,12 @@ pub(super) async fn delete(
     let ActReceipt::ErasureOrdered(ordered) = &answer.value else {
         return Err(
             Failure::say(Exit::Failed, "the node has not named the order")
-                .advise("`aegis act erasures` lists all orders"),
+                .advise("`aegis erasure list` lists all orders"),
         );
     };
     let (id, due) = (ordered.erasure_id, local(ordered.due_at.timestamp()));
     let words = format_args!(
-        "{id}: the space {name} is closed, and is deleted on {due}.\nTo keep it: aegis act withdraw-erasure {id}"
+        "{id}: the space {name} is closed, and is deleted on {due}.\nTo keep it: aegis erasure withdraw {id}"
     );
     context.console.show_answer(&answer.raw, words)
 }

@@ -30,7 +30,7 @@ pub(crate) struct OwnKeysArgs {
     /// `ssh {host} cd /var/lib/aegis \&\&`. `{host}` stands for the node's host, and `{name}` for the part before the first dot.
     #[arg(long, value_name = "COMMAND", conflicts_with = "node_keys")]
     pub(super) through: Option<String>,
-    /// The file with a node's output of `aegis folder keys`, in the order of the nodes; repeat the option for each
+    /// The file with a node's output of `aegis cluster folder keys`, in the order of the nodes; repeat the option for each
     #[arg(long, value_name = "FILE", hide_short_help = true)]
     pub(super) node_keys: Vec<PathBuf>,
 }
@@ -126,7 +126,7 @@ impl OwnKeysArgs {
 }
 
 fn parse(text: &[u8], host: &str) -> Result<NodeKeys, Failure> {
-    let what = format!("the keys of {host} are not what `aegis folder keys` prints");
+    let what = format!("the keys of {host} are not what `aegis cluster folder keys` prints");
     serde_json::from_slice(text).map_err(Failure::context(what))
 }
 

@@ -28,7 +28,7 @@ pub(crate) struct ServeArgs {
         default_value = "node.toml"
     )]
     config: PathBuf,
-    /// Wait until the configuration exists, which `aegis init --through` or `aegis folder take` puts there
+    /// Wait until the configuration exists, which `aegis init --through` or `aegis cluster folder take` puts there
     #[arg(long)]
     wait: bool,
     /// While the node waits, answer /livez at this address

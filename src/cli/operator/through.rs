@@ -1,4 +1,4 @@
-//! Runs `aegis folder` on a node's machine, through a command of the operator such as `ssh`.
+//! Runs `aegis cluster folder` on a node's machine, through a command of the operator such as `ssh`.
 
 use std::io::{self, BufWriter, Read as _, Write};
 use std::path::Path;
@@ -44,7 +44,8 @@ impl RemoteFolder {
     }
 
     pub(super) fn line(&self, command: &str) -> String {
-        format!("{} aegis folder {command}", self.prefix)
+        // The machine may have a released version, or allow only the released command line.
+        [&self.prefix, "aegis", "folder", command].join(" ")
     }
 
     fn start(&self, command: &str, input: Stdio, errors: Stdio) -> Result<Child, Failure> {
@@ -59,7 +60,7 @@ impl RemoteFolder {
 
     fn parse<T: DeserializeOwned>(&self, command: &str, output: &[u8]) -> Result<T, Failure> {
         let what = format!(
-            "the answer of {} is not what `aegis folder {command}` prints",
+            "the answer of {} is not what `aegis cluster folder {command}` prints",
             self.host
         );
         serde_json::from_slice(output).map_err(Failure::context(what))

@@ -12,17 +12,18 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use crate::connection::context::{Context, show_list};
+use crate::connection::space::changed_agent;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 
 #[derive(Debug, Subcommand)]
 pub(crate) enum TokenCommand {
-    /// Issue a token for an agent, or for a role
-    Issue(Box<IssueArgs>),
+    /// Create a token for an agent, or for a role
+    Create(Box<IssueArgs>),
     /// List all tokens, including revoked and expired ones
     List,
     /// Revoke a token
-    End {
+    Revoke {
         /// The token, like tok_3
         token: TokenNo,
     },
@@ -31,11 +32,14 @@ pub(crate) enum TokenCommand {
 #[derive(Debug, Args)]
 pub(crate) struct IssueArgs {
     /// What the token allows
-    #[arg(long, value_enum, required_unless_present = "agent")]
+    #[arg(long, value_enum, required_unless_present_any = ["agent", "id"])]
     role: Option<UnownedTokenRole>,
     /// The agent that uses the token
     #[arg(long, value_name = "ID", conflicts_with = "role")]
     agent: Option<AgentId>,
+    /// Released versions also name the agent in this way.
+    #[arg(hide = true, conflicts_with_all = ["role", "agent"])]
+    id: Option<AgentId>,
     /// A name that `aegis token list` shows
     #[arg(long)]
     name: Option<String>,
@@ -71,9 +75,9 @@ impl From<UnownedTokenRole> for TokenRole {
 pub(crate) async fn run(context: &mut Context<'_>, command: &TokenCommand) -> Result<(), Failure> {
     let client = context.client()?;
     match command {
-        TokenCommand::Issue(args) => args.issue(context, &client).await,
+        TokenCommand::Create(args) => args.issue(context, &client).await,
         TokenCommand::List => list(context, &client).await,
-        TokenCommand::End { token } => {
+        TokenCommand::Revoke { token } => {
             client.revoke_token(*token).await?;
             context.console.show(
                 &json!({"token_id": token.to_string()}),
@@ -95,9 +99,10 @@ impl IssueArgs {
             None => self.until,
         };
         let role = self.role.map(TokenRole::from);
-        let agent = match &self.agent {
-            Some(agent) => Some(home::agent(client, agent).await?),
-            None => None,
+        let agent = match (&self.agent, &self.id) {
+            (Some(agent), _) => Some(home::agent(client, agent).await?),
+            (None, Some(id)) => Some(changed_agent(context, client, id).await?),
+            (None, None) => None,
         };
         if let (Some(role), Some(space)) = (role, client.space()) {
             context.console.note(format_args!(
@@ -124,7 +129,7 @@ impl IssueArgs {
 }
 
 /// Issues a token, and writes it to a file that only its owner may read.
-pub(crate) async fn issue(
+async fn issue(
     context: &mut Context<'_>,
     client: &Client,
     request: &TokenRequest,
@@ -138,7 +143,7 @@ pub(crate) async fn issue(
     let receipt = client.issue_token(request).await?;
     secret::create(out, &receipt.token).map_err(|error| {
         Failure::failed(error).advise(format_args!(
-            "the token was issued, but could not be saved; revoke it with `aegis token end {}`",
+            "the token was issued, but could not be saved; revoke it with `aegis token revoke {}`",
             receipt.token_id
         ))
     })?;

@@ -1,4 +1,4 @@
-//! `aegis signer` manages signers, and `aegis seal` asks one for a threshold signature.
+//! `aegis signer` manages signers, and `aegis signer request` asks one for a threshold signature.
 
 mod amount;
 mod certificates;

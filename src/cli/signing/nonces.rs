@@ -28,7 +28,7 @@ pub(super) async fn earlier_transaction(
         "ask for another transaction with --replace {}",
         request.nonce
     );
-    let empty = format!("send its empty transaction (aegis seal --resume {id} --empty)");
+    let empty = format!("send its empty transaction (aegis signer request --resume {id} --empty)");
     match proposal.status.known() {
         Some(Status::Rejected | Status::NoQuorum | Status::NoConsensus | Status::Expired | Status::Cancelled)
             if request.replace =>
@@ -40,7 +40,7 @@ pub(super) async fn earlier_transaction(
         }
         Some(Status::Cancelled) => Ok(format!("{text}, and was withdrawn; first {empty}, or if it had been approved, {replace}")),
         _ if matches!(request.action, SafeAction::ChangeOwners(_)) => Err(refusal.advise(format_args!(
-            "it changes the Safe's owners, so a later transaction would get the wrong signatures. Send the output of `aegis seal \
+            "it changes the Safe's owners, so a later transaction would get the wrong signatures. Send the output of `aegis signer request \
              --resume {id}` first, then ask again"
         ))),
         _ => Ok(waiting),

@@ -40,7 +40,9 @@ pub(super) fn write(
             let written = fs::write(file, format!("{output}\n")).map_err(Failure::context(unable));
             let id = signature.proposal;
             written.map_err(|failure| {
-                failure.advise(format_args!("print it with: aegis seal --resume {id}"))
+                failure.advise(format_args!(
+                    "print it with: aegis signer request --resume {id}"
+                ))
             })?;
             context
                 .console

@@ -165,7 +165,7 @@ impl<'a> SignerDraft<'a> {
         }
         let definition = &self.signer.definition;
         let answer = match definition.category {
-            None => format!("aegis approvals approve {id}"),
+            None => format!("aegis approval approve {id}"),
             Some(_) => format!(
                 "aegis vote {id} for\nit takes effect only after the appeal window and the delay of its policy"
             ),

@@ -1,4 +1,4 @@
-//! Builds the request of `aegis seal` for each kind of signer.
+//! Builds the request of `aegis signer request` for each kind of signer.
 
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};

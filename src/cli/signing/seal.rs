@@ -1,4 +1,4 @@
-//! `aegis seal`: asks the people of a signer for a decision, and then gets the threshold signature.
+//! `aegis signer request`: asks the people of a signer for a decision, and then gets the threshold signature.
 //!
 //! The command needs no genesis document, since the program that reads the signature verifies it.
 
@@ -128,7 +128,7 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &SealArgs) -> Result<()
     ended.map_err(in_doubt).map_err(|failure| match (failure.exit(), &asked.request) {
         (Exit::Interrupted | Exit::InDoubt | Exit::Undecided, _) => failure.noting(&format!("to continue: {resume}")),
         (Exit::NotApproved | Exit::Silence, Some(SignatureRequest::Safe(safe))) => failure.advise(format_args!(
-            "later transactions wait for the nonce {nonce}: send the output of `aegis seal --resume {} --empty`, or ask \
+            "later transactions wait for the nonce {nonce}: send the output of `aegis signer request --resume {} --empty`, or ask \
              for another one with --replace {nonce}",
             asked.id,
             nonce = safe.nonce
@@ -228,7 +228,10 @@ async fn statement(
         .as_ref()
         .and_then(|id| id.to_str()?.parse().ok());
     let id = id.ok_or_else(|| {
-        Failure::say(Exit::Usage, "name a proposal: aegis seal decisions prop_17")
+        Failure::say(
+            Exit::Usage,
+            "name a proposal: aegis signer request decisions prop_17",
+        )
     })?;
     certificate(client, id, timeout(context)).await?;
     let asked = AskedSignature {
@@ -306,7 +309,11 @@ impl AskedSignature {
             .as_ref()
             .map(|out| word(&out.to_string_lossy().into()));
         let out = out.map(|out| format!(" --out {out}"));
-        format!("aegis seal --resume {}{}", self.id, out.unwrap_or_default())
+        format!(
+            "aegis signer request --resume {}{}",
+            self.id,
+            out.unwrap_or_default()
+        )
     }
 
     async fn check_has_empty_transaction(&self, client: &Client) -> Result<(), Failure> {

@@ -34,8 +34,8 @@ pub(crate) enum SignerCommand {
     Change(definition::ChangeArgs),
     /// Propose to make the present seats the owners of a signer's Safe, or to add new members of its group
     Sync(sync::SyncArgs),
-    /// Propose to end a signer. Its key is then lost
-    End(definition::EndArgs),
+    /// Propose to delete a signer. Its key is then lost
+    Delete(definition::EndArgs),
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &SignerCommand) -> Result<(), Failure> {
@@ -49,7 +49,7 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SignerCommand) -> R
         SignerCommand::Certificates(args) => certificates::run(context, client, args).await,
         SignerCommand::Change(args) => definition::change(context, client, args).await,
         SignerCommand::Sync(args) => sync::run(context, client, args).await,
-        SignerCommand::End(args) => definition::end(context, client, args).await,
+        SignerCommand::Delete(args) => definition::end(context, client, args).await,
     }
 }
 

@@ -135,7 +135,7 @@ async fn owners(
         _ => failure,
     })?;
     context.console.note(format_args!(
-        "send the output of `aegis seal --resume {id}` to the Safe, then run this command again"
+        "send the output of `aegis signer request --resume {id}` to the Safe, then run this command again"
     ));
     print_id(context, id)
 }

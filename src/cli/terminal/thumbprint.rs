@@ -26,10 +26,7 @@ pub(crate) fn parse(text: &str) -> Result<Kid, ParseKidError> {
 
 #[cfg(test)]
 mod tests {
-    use clap::Parser as _;
-
     use super::*;
-    use crate::args::Args;
 
     #[test]
     fn a_thumbprint_can_begin_with_a_hyphen() {
@@ -41,8 +38,8 @@ mod tests {
             &["act", "refuse-key", "ann", kid],
         ] {
             let words = std::iter::once(&"aegis").chain(words);
-            let words = words.map(|word| mark(OsString::from(word)));
-            let args = Args::try_parse_from(words).unwrap_or_else(|error| panic!("{error}"));
+            let words = words.map(OsString::from).collect();
+            let args = crate::line::read(words).unwrap_or_else(|error| panic!("{error}"));
             let shown = format!("{:?}", args.command);
             assert!(shown.contains(kid), "{shown}");
             assert!(!shown.contains("kid:-"), "{shown}");

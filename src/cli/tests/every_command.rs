@@ -6,7 +6,7 @@ use std::fs;
 use clap::error::ErrorKind;
 use clap::{Arg, Command};
 
-use crate::help;
+use crate::line::help;
 
 const STORY: &str = "../../tests/it/operations/outputs.sh";
 /// The functions with which a row of the story begins.

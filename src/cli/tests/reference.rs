@@ -8,10 +8,10 @@ use std::fs;
 use std::path::Path;
 
 use clap::builder::{PossibleValue, StyledStr};
-use clap::{Arg, ArgAction, Command, CommandFactory as _};
+use clap::{Arg, ArgAction, Command};
 
-use crate::args::Args;
-use crate::help::GROUPS;
+use crate::line::help::{GROUPS, with_examples};
+use crate::line::spellings::RELEASED;
 
 /// The folder of the pages. Cargo runs tests in the folder of their crate.
 const FOLDER: &str = "../../docs/reference/commands";
@@ -24,7 +24,7 @@ the variable applies unless you give the option.";
 
 /// Returns the text of each page by its file name: an index, and a page for each top-level command.
 fn pages() -> BTreeMap<String, String> {
-    let mut aegis = Args::command();
+    let mut aegis = with_examples();
     aegis.build();
     let mut pages = BTreeMap::from([("README.md".to_owned(), index(&aegis))]);
     for command in subcommands(&aegis) {
@@ -59,6 +59,14 @@ fn index(aegis: &Command) -> String {
     blocks.push("These options can stand before or after any command.".to_owned());
     blocks.extend(option_table(arguments(aegis)));
     blocks.extend(closing_remarks(aegis));
+    blocks.push("## Earlier names".to_owned());
+    blocks.push("These names of earlier versions keep working.".to_owned());
+    blocks.extend(table(
+        "earlier name",
+        RELEASED
+            .iter()
+            .map(|(old, new)| (format!("`{old}`"), format!("`aegis {new}`"))),
+    ));
     blocks.join("\n\n") + "\n"
 }
 
@@ -68,6 +76,11 @@ fn describe(command: &Command, parent: &Command, blocks: &mut Vec<String>) {
     let depth = name.matches(' ').count();
     blocks.push(format!("{} {name}", "#".repeat(depth)));
     blocks.extend(paragraphs(command.get_long_about().or(command.get_about())));
+    blocks.extend(
+        command
+            .get_before_help()
+            .map(|example| format!("```text\n{example}\n```")),
+    );
     blocks.push(usage(command));
 
     // Clap copies a global option into all subcommands. Only the command that declares it lists it.
@@ -297,7 +310,7 @@ fn a_section_shows_only_the_visible_options_of_its_command() {
 
 #[test]
 #[ignore = "changes the manual; `make reference` runs it"]
-fn write_the_command_reference() {
+fn write_the_reference() {
     fs::create_dir_all(FOLDER).unwrap();
     for name in written_pages() {
         fs::remove_file(Path::new(FOLDER).join(name)).unwrap();

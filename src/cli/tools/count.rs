@@ -1,4 +1,4 @@
-//! `aegis count`: counts an election file without a cluster, with the ledger's own code.
+//! `aegis election count`: counts an election file without a cluster, with the ledger's own code.
 
 mod budget;
 mod field;

@@ -23,7 +23,7 @@ use crate::operator::registrar::{
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
 use crate::tools::first_votes::{self, FirstVotes};
-use crate::tools::next::{self, CertifiedDecision, TrialCluster};
+use crate::tools::next;
 
 /// The time limit for the first requests to the node.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -160,19 +160,8 @@ fn introduce(
          and its secret votes are not secret from you.\n\
          `aegis init --committee` creates a cluster in which each node has its own seat.",
     );
-    let genesis = folder.genesis();
-    console.line(next::commands(&TrialCluster {
-        program: &next::program(),
-        admin_token: &folder.admin_token(),
-        endpoints: &[&endpoint],
-        guests: &guests,
-        leader: None,
-        proven: Some(CertifiedDecision {
-            genesis: &genesis,
-            proposal: "$P",
-        }),
-    }));
-    console.line("\nCtrl-C stops it and removes everything.");
+    console.line(next::after_dev(folder, &endpoint, &guests[0]));
+    console.line("Ctrl-C stops it and removes everything.");
     Ok(())
 }
 

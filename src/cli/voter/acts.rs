@@ -1,8 +1,8 @@
-//! `aegis act`: actions other than proposing, voting and moving proposals forward, for example delegating a vote.
+//! Submits acts: commands other than proposing, voting and moving proposals forward, for example delegating a vote.
 
 pub(crate) mod erasures;
 mod revote;
-mod tiers;
+pub(crate) mod tiers;
 mod typed;
 
 use std::collections::BTreeMap;
@@ -11,10 +11,7 @@ use aegis_answers::Time;
 use aegis_answers::governance::{DELEGATIONS, Delegation};
 use aegis_client::{ActReceipt, Client, NodeAnswer, home};
 use aegis_explain::time::local;
-use aegis_ledger::{
-    Act, AgentId, Argument, DelegationScope, ErasureNo, Form, LedgerTime, Ordered, Principal,
-};
-use clap::{Args, Subcommand};
+use aegis_ledger::{Act, AgentId, Argument, DelegationScope, Form, LedgerTime, Ordered, Principal};
 use serde_json::{Map, Value};
 
 use crate::connection::context::{Context, show_list};
@@ -23,34 +20,7 @@ use crate::connection::space::ChangedSpace;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
-use typed::TypedAct;
-
-#[derive(Debug, Args)]
-pub(crate) struct ActArgs {
-    #[command(subcommand)]
-    act: ActCommand,
-    #[command(flatten)]
-    by: OrderSigner,
-}
-
-#[derive(Debug, Subcommand)]
-enum ActCommand {
-    /// List the delegations that are in force
-    Delegations {
-        /// List only the delegations of this agent
-        #[arg(long, value_name = "ID")]
-        from: Option<AgentId>,
-    },
-    /// List the orders to erase texts, or show one and which nodes have carried it out
-    Erasures {
-        /// The order, like erasure_12
-        id: Option<ErasureNo>,
-    },
-    /// List the tiers of your space, by which large amounts need more votes or approvals
-    Tiers,
-    #[command(flatten)]
-    Act(TypedAct),
-}
+pub(crate) use typed::TypedAct;
 
 pub(crate) fn parse_category(text: &str) -> Result<aegis_ledger::Category, String> {
     let all = aegis_ledger::Category::ALL;
@@ -167,11 +137,13 @@ pub(crate) async fn give(
     Ok(by.keys(token_file).act(client, act).await?.raw)
 }
 
-async fn delegations(
+pub(crate) async fn delegations(
     context: &mut Context<'_>,
-    client: &Client,
     from: Option<&AgentId>,
 ) -> Result<(), Failure> {
+    let client = &context.client()?;
+    let from = home::agent_if_any(client, from).await?;
+    let from = from.as_ref();
     if context.wants_json() {
         let list = DELEGATIONS.target().with_some("from", from);
         return show_list(context, client, &list.largest_pages()).await;
@@ -232,20 +204,9 @@ fn all_revoked(standing: &[Delegation]) -> String {
     }
 }
 
-pub(crate) async fn run(context: &mut Context<'_>, args: &ActArgs) -> Result<(), Failure> {
+pub(crate) async fn run(context: &mut Context<'_>, args: &TypedAct) -> Result<(), Failure> {
     let client = context.client()?;
-    let act = match &args.act {
-        ActCommand::Delegations { from } => {
-            let from = home::agent_if_any(&client, from.as_ref()).await?;
-            return delegations(context, &client, from.as_ref()).await;
-        }
-        ActCommand::Erasures { id: None } => return erasures::list(context, &client).await,
-        ActCommand::Erasures { id: Some(no) } => {
-            return erasures::show(context, &client, *no).await;
-        }
-        ActCommand::Tiers => return tiers::list(context, &client).await,
-        ActCommand::Act(typed) => complete_agents(&client, typed.act()?).await?,
-    };
+    let act = complete_agents(&client, args.act()?).await?;
     revote::confirm(&mut context.console, &client, &act).await?;
     let agent = home::agent_if_any(&client, args.by.agent()).await?;
     let standing = match (&act, agent) {

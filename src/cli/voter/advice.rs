@@ -1,4 +1,4 @@
-//! `aegis advice`: shows what the ledger already knows about a proposal.
+//! `aegis proposal advice`: shows what the ledger already knows about a proposal.
 
 mod summary;
 

@@ -1,4 +1,4 @@
-//! `aegis approvals`: lists, shows and answers requests for approval.
+//! `aegis approval`: lists, shows and answers requests for approval.
 
 mod overrides;
 mod rules;
@@ -69,7 +69,7 @@ enum ApprovalsCommand {
     RecordOverride(overrides::RecordArgs),
 }
 
-/// The arguments of `aegis approvals approve` and `refuse`.
+/// The arguments of `aegis approval approve` and `refuse`.
 #[derive(Debug, Args)]
 struct AnswerArgs {
     /// The approval's id, like prop_17
@@ -253,7 +253,7 @@ async fn answer(
         Err(failure) if choice == Choice::Against && failure.refusal() == Some("voting_closed") => {
             return Err(failure.advise(format_args!(
                 "until an approval is used, its requester, a manager or an administrator can withdraw it:\n  \
-                 aegis proposals cancel {}",
+                 aegis proposal cancel {}",
                 plain(&args.approval)
             )));
         }

@@ -1,4 +1,4 @@
-//! `aegis ballot`: checks the device that has encrypted a ballot, and finds an encrypted ballot on every node.
+//! `aegis proposal ballot`: checks the device that has encrypted a ballot, and finds an encrypted ballot on every node.
 
 mod find;
 

@@ -5,6 +5,7 @@ pub(crate) mod advice;
 pub(crate) mod approvals;
 pub(crate) mod ballot;
 pub(crate) mod encryption;
+pub(crate) mod meetings;
 pub(crate) mod policy_file;
 pub(crate) mod results;
 #[cfg(test)]

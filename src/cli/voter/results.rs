@@ -3,12 +3,13 @@
 mod bodies;
 
 use std::collections::BTreeMap;
+use std::time::Duration;
 
 use aegis_answers::Extensible;
 use aegis_answers::proposals::Proposal;
 use aegis_answers::results::{OptionsResult, ProposalResults};
 use aegis_answers::votes::VoteEntry;
-use aegis_client::Client;
+use aegis_client::{Client, await_decision};
 use aegis_explain::results::{
     further_rules, given_keys, later_round, percent, quorum, support, tie, void_count,
     why_left_out, withheld,
@@ -26,7 +27,7 @@ use jiff::Timestamp;
 use crate::connection::context::Context;
 use crate::connection::electors::Electors;
 use crate::terminal::console::{bar, plain};
-use crate::terminal::failure::Failure;
+use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::table::TextTable;
 use crate::voter::sheet;
 
@@ -39,6 +40,9 @@ pub(crate) struct ResultsArgs {
     /// The proposals, like prop_17
     #[arg(required = true)]
     proposals: Vec<String>,
+    /// Wait until each proposal is decided, and fail after --timeout (30 seconds by default)
+    #[arg(long)]
+    wait: bool,
 }
 
 /// The data of a result sheet.
@@ -57,6 +61,13 @@ struct ResultSheetData {
 pub(crate) async fn run(context: &mut Context<'_>, args: &ResultsArgs) -> Result<(), Failure> {
     let client = context.client()?;
     for (position, proposal) in args.proposals.iter().enumerate() {
+        let timeout = context.global.timeout;
+        if args.wait && !await_decision(&client, proposal, Duration::from_secs(timeout)).await? {
+            let late = format_args!("{proposal} has no final result after {timeout} seconds");
+            return Err(Failure::say(Exit::Failed, late).advise(format_args!(
+                "`aegis results {proposal}` shows its state, and --timeout waits longer"
+            )));
+        }
         let answer = client.results(proposal).await?;
         if context.wants_json() {
             context.console.json_answer(&answer.raw)?;
@@ -185,9 +196,13 @@ impl ResultSheetData {
                     None => format!("Voting is open {until}."),
                 });
             }
-            Some(Status::Escalated) => "; it waits for the policy's arbiter (`aegis act rule`)",
-            Some(Status::Halted) => "; it waits for an administrator (`aegis act resume`)",
-            Some(Status::Appealed) => "; it waits for its reviewers (`aegis act decide`)",
+            Some(Status::Escalated) => {
+                "; it waits for the policy's arbiter (`aegis proposal arbitrate`)"
+            }
+            Some(Status::Halted) => "; it waits for an administrator (`aegis proposal resume`)",
+            Some(Status::Appealed) => {
+                "; it waits for its reviewers (`aegis proposal appeal decide`)"
+            }
             _ => "",
         };
         Some(format!(

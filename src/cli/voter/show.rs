@@ -1,4 +1,4 @@
-//! `aegis proposals show`: what a proposal says, who decides on it until when, and how to vote.
+//! `aegis proposal show`: what a proposal says, who decides on it until when, and how to vote.
 
 use std::collections::BTreeMap;
 use std::fmt::Write as _;
@@ -278,7 +278,7 @@ fn render(
     let (id, words) = (text.proposal_id, words(text));
     if text.r#type == ProposalType::Approval {
         return format!(
-            "{out}\nTo answer, run:\n  aegis approvals approve --agent {voter} --key FILE {id}\n"
+            "{out}\nTo answer, run:\n  aegis approval approve --agent {voter} --key FILE {id}\n"
         );
     }
     write!(

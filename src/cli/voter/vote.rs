@@ -27,7 +27,7 @@ pub(crate) struct VoteArgs {
     proposal: String,
     /// for, against or abstain. If the proposal has options: one of them (a), all that you approve (a,b), a ranking
     /// (a>b=c>d), or credits that you spend on options (a:9,b:1). Name an option by its id or its label; labels with
-    /// commas go into separate arguments. `aegis proposals show` says which form the proposal needs
+    /// commas go into separate arguments. `aegis proposal show` says which form the proposal needs
     #[arg(value_name = "ANSWER", required = true)]
     said: Vec<String>,
     /// Has no effect any more: the last vote counts if the policy allows votes to change
@@ -132,6 +132,9 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
         key: &key,
     };
     let receipt = signer.cast(&client, &ballot.form, &answer).await?;
+    if let Some(warning) = &receipt.warning {
+        context.console.warn(plain(warning));
+    }
     let code = match &signed {
         BallotAnswer::Encrypted(ballot) => Some(format!("code {}", ballot.code())),
         _ => None,
@@ -177,7 +180,7 @@ fn encrypt(
             Some(_) => console.note(format_args!(
                 "This ballot is discarded. Check that this command has the code that you wrote down, and run it on \
                  another device:\n  \
-                 aegis ballot check {} {} --agent {} --seed {} --code {code}{}\n",
+                 aegis proposal ballot check {} {} --agent {} --seed {} --code {code}{}\n",
                 quoted(&args.proposal),
                 quoted(&written(said)),
                 quoted(args.agent.as_str()),

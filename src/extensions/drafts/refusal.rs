@@ -1,5 +1,7 @@
 //! The reasons for which a request to a draft, a thread or a shared object is refused.
 
+use aegis_ledger::ProblemCode;
+
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum DraftRefusal {
     #[error("there is no such {0}")]
@@ -31,32 +33,18 @@ pub enum DraftRefusal {
 }
 
 impl DraftRefusal {
-    /// The HTTP status of the problem document.
     #[must_use]
-    pub const fn status(&self) -> u16 {
+    pub const fn code(&self) -> ProblemCode {
         match self {
-            Self::Forbidden(_) => 403,
-            Self::NotFound(_) => 404,
-            Self::Full { .. } | Self::UnknownVersion | Self::Submitted | Self::Conflict(_) => 409,
-            Self::Deleted => 410,
-            Self::TooLarge { .. } => 413,
-            Self::Invalid(_) => 422,
-        }
-    }
-
-    /// The stable `code` of the problem document.
-    #[must_use]
-    pub const fn code(&self) -> &'static str {
-        match self {
-            Self::NotFound(_) => "not_found",
-            Self::Deleted => "draft_deleted",
-            Self::Forbidden(_) => "forbidden",
-            Self::TooLarge { .. } => "too_large",
-            Self::Full { .. } => "draft_full",
-            Self::UnknownVersion => "unknown_version",
-            Self::Submitted => "draft_submitted",
-            Self::Conflict(_) => "conflict",
-            Self::Invalid(_) => "invalid_edit",
+            Self::NotFound(_) => ProblemCode::NotFound,
+            Self::Deleted => ProblemCode::DraftDeleted,
+            Self::Forbidden(_) => ProblemCode::Forbidden,
+            Self::TooLarge { .. } => ProblemCode::TooLarge,
+            Self::Full { .. } => ProblemCode::DraftFull,
+            Self::UnknownVersion => ProblemCode::UnknownVersion,
+            Self::Submitted => ProblemCode::DraftSubmitted,
+            Self::Conflict(_) => ProblemCode::Conflict,
+            Self::Invalid(_) => ProblemCode::InvalidEdit,
         }
     }
 

@@ -201,7 +201,7 @@ mod tests {
         "  <!channel> <users/all> <http://evil|click> ``` @here **b** [l](http://evil) a && b";
 
     fn notice(text: &str) -> Notice {
-        Notice::new("Subject", text, "aegis approvals approve prop_7")
+        Notice::new("Subject", text, "aegis approval approve prop_7")
             .linked("https://a.org/?a&b".to_owned())
     }
 

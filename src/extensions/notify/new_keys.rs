@@ -48,7 +48,7 @@ impl AddedKey {
         );
         let answer = format!(
             "If you asked for this, you do not need to do anything. If not, tell the administrators, check your open \
-             votes, and revoke the key:\n  aegis agent end-key {0} {1} --agent {0} --key FILE",
+             votes, and revoke the key:\n  aegis agent revoke-key {0} {1} --agent {0} --key FILE",
             quoted(&agent),
             quoted(&kid)
         );

@@ -62,9 +62,9 @@ impl Notice {
         let until = local(approval.until.timestamp());
         let answer = format!(
             "You can answer until {until}. Without enough approvals the action will not happen.\n\
-             Approve:    aegis approvals approve {id}\n\
-             Refuse:     aegis approvals refuse {id} --reason '...'\n\
-             Details:    aegis approvals show {id}"
+             Approve:    aegis approval approve {id}\n\
+             Refuse:     aegis approval refuse {id} --reason '...'\n\
+             Details:    aegis approval show {id}"
         );
         Self::new(&subject, &text, &answer).linked(cluster.page_of(*id))
     }
@@ -83,7 +83,7 @@ impl Notice {
             plain(&approval.requester),
         );
         let text = format!("{id} {ending}. {details}\n\n{}", summary(approval));
-        let answer = format!("You do not need to do anything. Details: aegis approvals show {id}");
+        let answer = format!("You do not need to do anything. Details: aegis approval show {id}");
         Self::new(&subject, &text, &answer).linked(cluster.page_of(*id))
     }
 
@@ -104,7 +104,7 @@ impl Notice {
         let text = format!(
             "{agent} has acted without the approvals that the rule {rule} asks for.\nReason: {reason}"
         );
-        let answer = "You do not need to do anything. Details: aegis approvals overrides";
+        let answer = "You do not need to do anything. Details: aegis approval overrides";
         Self::new(&subject, &text, answer)
     }
 
@@ -243,7 +243,7 @@ mod tests {
         for chars_max in [2_000, 4_000] {
             let text = notice.text(chars_max);
             assert!(chars(&text) <= chars_max, "{}: {text}", chars(&text));
-            for part in ["./deploy.sh", "/srv", "aegis approvals approve prop_7"] {
+            for part in ["./deploy.sh", "/srv", "aegis approval approve prop_7"] {
                 assert!(text.contains(part), "{part}: {text}");
             }
         }

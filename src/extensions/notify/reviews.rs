@@ -231,13 +231,13 @@ fn notice(decision: &Proposal, cluster: &NotifyingCluster) -> Notice {
     );
     let first = match decision.status == Status::Implementation {
         true => format!(
-            "Once it is carried out, record that:\n  aegis proposals execute {id} {signer}\n"
+            "Once it is carried out, record that:\n  aegis proposal execute {id} {signer}\n"
         ),
         false => String::new(),
     };
     let answer = format!(
         "{first}Report whether it had the intended effect, and add --ineffective if it had not:\n  \
-         aegis act report {id} 'What happened' {signer}"
+         aegis proposal report {id} 'What happened' {signer}"
     );
     Notice::new(&subject, &text, &answer).linked(cluster.page(&format!("{id}/report")))
 }

@@ -97,7 +97,7 @@ impl RemindedVote {
         );
         let repeated = self.repeated().map(|why| format!("{why}\n"));
         let answer = format!(
-            "{}{}\nRead it, and see how to vote: aegis proposals show {id}",
+            "{}{}\nRead it, and see how to vote: aegis proposal show {id}",
             repeated.unwrap_or_default(),
             self.time_to_vote(until)
         );
@@ -437,7 +437,7 @@ pub(crate) mod tests {
             "ann has proposed",
             "Benches",
             "New ones",
-            "aegis proposals show prop_7",
+            "aegis proposal show prop_7",
         ] {
             assert!(text.contains(part), "{text}");
         }

@@ -63,6 +63,23 @@ const HABIT_BALLOTS: u64 = 20;
 /// summarizes all patterns of the same kind.
 const PATTERN_EVENTS_MAX: usize = 100;
 
+fn is_extreme(confidence: Ppb) -> bool {
+    confidence == Ppb(0) || confidence == Ppb::ONE
+}
+
+/// Returns true if a ballot is evidence in a vote that is weighted by confidence.
+#[must_use]
+pub fn lacks_reason(confidence: Ppb, justification: Option<&str>) -> bool {
+    let needed = if is_extreme(confidence) {
+        EXTREME_CONFIDENCE_CHARS_MIN
+    } else {
+        JUSTIFICATION_CHARS_MIN
+    };
+    justification.is_none_or(|text| {
+        u64::try_from(without_salt(text).chars().count()).is_ok_and(|chars| chars < needed)
+    })
+}
+
 /// Computes the attributes of a justification that the rules use.
 pub(crate) fn justification(text: &str, level: Level) -> Justification {
     let plain = match level.erases_texts() {
@@ -375,8 +392,7 @@ impl Ledger {
         let chars = cast
             .justification
             .map_or(0, |justification| u64::from(justification.chars));
-        let is_extreme = cast.confidence == Ppb(0) || cast.confidence == Ppb::ONE;
-        if is_extreme && chars < EXTREME_CONFIDENCE_CHARS_MIN {
+        if is_extreme(cast.confidence) && chars < EXTREME_CONFIDENCE_CHARS_MIN {
             let figure = cast.confidence.0;
             self.record_evidence(
                 tx,

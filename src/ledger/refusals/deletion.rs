@@ -14,9 +14,11 @@ pub enum DeletionFault {
     RecordExport,
     #[error("the space `default` cannot be deleted")]
     DefaultSpace,
-    #[error("the space has the signer {0}; end it first: aegis signer end {0}")]
+    #[error("the space has the signer {0}; end it first: aegis signer delete {0}")]
     Signer(Name),
-    #[error("{0} is an operator of the cluster; dismiss it first: aegis act dismiss-operator {0}")]
+    #[error(
+        "{0} is an operator of the cluster; dismiss it first: aegis agent dismiss-operator {0}"
+    )]
     Operator(AgentId),
     #[error("{0} votes here as a body of a federation; remove it first: aegis agent remove {0}")]
     Body(AgentId),

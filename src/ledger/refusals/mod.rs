@@ -2,6 +2,7 @@
 
 pub(crate) mod answer;
 pub(crate) mod ballot_cause;
+pub(crate) mod code;
 pub(crate) mod counting;
 pub(crate) mod deletion;
 pub(crate) mod federation;

@@ -482,12 +482,12 @@ pub enum Reason {
     NoNewDeciders,
     #[error(
         "this is decided for all spaces, and only {found} of the agents who were in `default` before there were others \
-         can vote on it; administrators name the deciders with `aegis act name-deciders`"
+         can vote on it; administrators name the deciders with `aegis cluster name-deciders`"
     )]
     DecidersMissing { found: usize },
     #[error(
         "this is decided for all spaces, and {needed} deciders must vote, but only {found} still can; administrators \
-         name others with `aegis act name-deciders`"
+         name others with `aegis cluster name-deciders`"
     )]
     DecidersGone { found: usize, needed: u64 },
     #[error("a list of deciders stands alone; propose anything else by itself")]

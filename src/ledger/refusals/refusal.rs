@@ -13,6 +13,7 @@ use std::fmt;
 use aegis_crypto::{JwsError, Kid};
 use serde::{Deserialize, Serialize};
 
+use crate::refusals::code::ProblemCode;
 use crate::refusals::meeting::MeetingFault;
 use crate::refusals::reason::{OtherKey, Reason};
 use crate::refusals::tier::TierFault;
@@ -21,21 +22,6 @@ use crate::types::ids::{
 };
 use crate::types::lifecycle::Status;
 use crate::types::tier::RequiredTier;
-
-/// The category of a refusal, from which an API chooses the status code.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RefusalKind {
-    /// The request names something that does not exist.
-    NotFound,
-    /// The signature is invalid, or its time is out of range.
-    Unauthenticated,
-    /// The principal may not do this.
-    Forbidden,
-    /// The current state does not allow the request.
-    Conflict,
-    /// The request's content can never be accepted.
-    Unprocessable,
-}
 
 /// The reason why an agent may not vote on a proposal. New variants are appended, and none are reordered, since the
 /// encoding is replicated.
@@ -91,7 +77,8 @@ impl Ineligibility {
             }
             Self::NotAttested => {
                 "the registrar has not attested it, and where there is a committee only attested \
-                 agents vote"
+                 agents vote; for later votes, give it another key with `aegis agent add-key --registrar-key`, and revoke \
+                 this one with `aegis agent revoke-key`"
             }
             Self::NotDecider => {
                 "it changes what all spaces share, and the agent is not one of the cluster's deciders"
@@ -523,105 +510,60 @@ impl<T> Refused<T> {
     /// The stable `code` of the problem document.
     #[must_use]
     pub const fn code(&self) -> &'static str {
-        match self {
-            Self::UnknownProposal { .. } => "unknown_proposal",
-            Self::UnknownVoter { .. } => "unknown_voter",
-            Self::NotEligible { .. } => "not_eligible",
-            Self::BadSignature { .. } => "bad_signature",
-            Self::StatementMismatch { .. } => "statement_mismatch",
-            Self::Replayed { .. } => "replayed",
-            Self::AlreadyVoted { .. } | Self::Outranked { .. } => "already_voted",
-            Self::NotOpen { .. } => "not_open",
-            Self::VotingClosed { .. } => "voting_closed",
-            Self::ExpiredStatement { .. } => "expired_statement",
-            Self::InvalidChoice { .. } => "invalid_choice",
-            Self::InvalidConfidence { .. } => "invalid_confidence",
-            Self::UnknownAgent { .. } => "unknown_agent",
-            Self::AgentExists { .. } => "agent_exists",
-            Self::AgentRemoved { .. } => "agent_removed",
-            Self::KeyInUse { .. } => "key_in_use",
-            Self::InvalidField { .. } => "invalid_field",
-            Self::PolicyViolation { .. } => "policy_violation",
-            Self::Forbidden { .. } => "forbidden",
-            Self::IllegalTransition { .. } | Self::ApprovalUsed { .. } => "illegal_transition",
-            Self::TooEarly { .. } => "too_early",
-            Self::TooManyOpen { .. } => "too_many_open",
-            Self::IdempotencyMismatch { .. } => "idempotency_mismatch",
-            Self::UnknownToken { .. } => "unknown_token",
-            Self::StaleReport { .. } => "stale_report",
-            Self::UnknownSeat { .. } => "unknown_seat",
-            Self::SeatExists { .. } => "seat_exists",
-            Self::SeatKeyInUse { .. } => "key_in_use",
-            Self::NoCommittee => "no_committee",
-            Self::UnknownClosing { .. } => "unknown_closing",
-            Self::BadCertificate { .. } => "bad_certificate",
-            Self::CertificateMismatch { .. } => "certificate_mismatch",
-            Self::NotCertified { .. } => "not_certified",
-            Self::Unsigned { .. } => "signature_required",
-            Self::StaleSeq { .. } => "stale_seq",
-            Self::UnknownPolicy { .. } => "unknown_policy",
-            Self::DelegationCycle { .. } | Self::DelegationCircle { .. } => "delegation_cycle",
-            Self::TooLate { .. } => "too_late",
-            Self::AlreadyAsked { .. } => "already_asked",
-            Self::NonceInUse { .. } => "nonce_in_use",
-            Self::AlreadyAppealed { .. } => "already_appealed",
-            Self::AlreadyJudged { .. } => "already_judged",
-            Self::NoBallot { .. } => "no_ballot",
-            Self::SecretVote => "secret_vote",
-        }
+        self.problem_code().as_str()
     }
 
-    /// The category of this refusal.
     #[must_use]
-    pub const fn kind(&self) -> RefusalKind {
+    pub const fn problem_code(&self) -> ProblemCode {
         match self {
-            Self::UnknownProposal { .. }
-            | Self::UnknownAgent { .. }
-            | Self::UnknownToken { .. }
-            | Self::UnknownSeat { .. }
-            | Self::UnknownClosing { .. }
-            | Self::UnknownPolicy { .. }
-            | Self::NoBallot { .. } => RefusalKind::NotFound,
-            Self::BadSignature { .. } | Self::ExpiredStatement { .. } | Self::Unsigned { .. } => {
-                RefusalKind::Unauthenticated
+            Self::UnknownProposal { .. } => ProblemCode::UnknownProposal,
+            Self::UnknownVoter { .. } => ProblemCode::UnknownVoter,
+            Self::NotEligible { .. } => ProblemCode::NotEligible,
+            Self::BadSignature { .. } => ProblemCode::BadSignature,
+            Self::StatementMismatch { .. } => ProblemCode::StatementMismatch,
+            Self::Replayed { .. } => ProblemCode::Replayed,
+            Self::AlreadyVoted { .. } | Self::Outranked { .. } => ProblemCode::AlreadyVoted,
+            Self::NotOpen { .. } => ProblemCode::NotOpen,
+            Self::VotingClosed { .. } => ProblemCode::VotingClosed,
+            Self::ExpiredStatement { .. } => ProblemCode::ExpiredStatement,
+            Self::InvalidChoice { .. } => ProblemCode::InvalidChoice,
+            Self::InvalidConfidence { .. } => ProblemCode::InvalidConfidence,
+            Self::UnknownAgent { .. } => ProblemCode::UnknownAgent,
+            Self::AgentExists { .. } => ProblemCode::AgentExists,
+            Self::AgentRemoved { .. } => ProblemCode::AgentRemoved,
+            Self::KeyInUse { .. } => ProblemCode::KeyInUse,
+            Self::InvalidField { .. } => ProblemCode::InvalidField,
+            Self::PolicyViolation { .. } => ProblemCode::PolicyViolation,
+            Self::Forbidden { .. } => ProblemCode::Forbidden,
+            Self::IllegalTransition { .. } | Self::ApprovalUsed { .. } => {
+                ProblemCode::IllegalTransition
             }
-            Self::UnknownVoter { .. } | Self::NotEligible { .. } | Self::Forbidden { .. } => {
-                RefusalKind::Forbidden
+            Self::TooEarly { .. } => ProblemCode::TooEarly,
+            Self::TooManyOpen { .. } => ProblemCode::TooManyOpen,
+            Self::IdempotencyMismatch { .. } => ProblemCode::IdempotencyMismatch,
+            Self::UnknownToken { .. } => ProblemCode::UnknownToken,
+            Self::StaleReport { .. } => ProblemCode::StaleReport,
+            Self::UnknownSeat { .. } => ProblemCode::UnknownSeat,
+            Self::SeatExists { .. } => ProblemCode::SeatExists,
+            Self::SeatKeyInUse { .. } => ProblemCode::KeyInUse,
+            Self::NoCommittee => ProblemCode::NoCommittee,
+            Self::UnknownClosing { .. } => ProblemCode::UnknownClosing,
+            Self::BadCertificate { .. } => ProblemCode::BadCertificate,
+            Self::CertificateMismatch { .. } => ProblemCode::CertificateMismatch,
+            Self::NotCertified { .. } => ProblemCode::NotCertified,
+            Self::Unsigned { .. } => ProblemCode::SignatureRequired,
+            Self::StaleSeq { .. } => ProblemCode::StaleSeq,
+            Self::UnknownPolicy { .. } => ProblemCode::UnknownPolicy,
+            Self::DelegationCycle { .. } | Self::DelegationCircle { .. } => {
+                ProblemCode::DelegationCycle
             }
-            Self::Replayed { .. }
-            | Self::AlreadyVoted { .. }
-            | Self::Outranked { .. }
-            | Self::NotOpen { .. }
-            | Self::VotingClosed { .. }
-            | Self::AgentExists { .. }
-            | Self::AgentRemoved { .. }
-            | Self::KeyInUse { .. }
-            | Self::IllegalTransition { .. }
-            | Self::ApprovalUsed { .. }
-            | Self::TooEarly { .. }
-            | Self::TooManyOpen { .. }
-            | Self::StaleReport { .. }
-            | Self::SeatExists { .. }
-            | Self::SeatKeyInUse { .. }
-            | Self::NoCommittee
-            | Self::CertificateMismatch { .. }
-            | Self::NotCertified { .. }
-            | Self::StaleSeq { .. }
-            | Self::DelegationCycle { .. }
-            | Self::DelegationCircle { .. }
-            | Self::TooLate { .. }
-            | Self::AlreadyAsked { .. }
-            | Self::AlreadyAppealed { .. }
-            | Self::AlreadyJudged { .. }
-            | Self::SecretVote => RefusalKind::Conflict,
-            Self::StatementMismatch { .. }
-            | Self::InvalidChoice { .. }
-            | Self::InvalidConfidence { .. }
-            | Self::InvalidField { .. }
-            | Self::PolicyViolation { .. }
-            | Self::IdempotencyMismatch { .. }
-            | Self::NonceInUse { .. }
-            | Self::BadCertificate { .. } => RefusalKind::Unprocessable,
+            Self::TooLate { .. } => ProblemCode::TooLate,
+            Self::AlreadyAsked { .. } => ProblemCode::AlreadyAsked,
+            Self::NonceInUse { .. } => ProblemCode::NonceInUse,
+            Self::AlreadyAppealed { .. } => ProblemCode::AlreadyAppealed,
+            Self::AlreadyJudged { .. } => ProblemCode::AlreadyJudged,
+            Self::NoBallot { .. } => ProblemCode::NoBallot,
+            Self::SecretVote => ProblemCode::SecretVote,
         }
     }
 }

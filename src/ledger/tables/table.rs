@@ -146,10 +146,10 @@ tables! {
         texts: None, answers: Shown("written after voting has ended"), person: Exported("agent"), restore: Implied;
     /// Administrators' judgements on whether an agent misbehaved, by proposal number and agent.
     Judgements = 33, "judgements", One, texts: None, answers: None, person: Omitted("only a figure on detection uses it"),
-        restore: Named("agents were judged: aegis act judge --help");
+        restore: Named("agents were judged: aegis analysis judge --help");
     /// Appeals by proposal number.
     Appeals = 34, "appeals", One, texts: Erased, answers: None, person: Exported("appeal"),
-        restore: Named("appeals were made or decided; their decisions are carried out unless they are repeated: aegis act appeal --help");
+        restore: Named("appeals were made or decided; their decisions are carried out unless they are repeated: aegis proposal appeal create --help");
     /// Reports on the results of decisions, by proposal number.
     Effectiveness = 35, "effectiveness", One, texts: Erased, answers: None, person: Exported("report"),
         restore: Counted("reports");
@@ -180,7 +180,7 @@ tables! {
         restore: Compared;
     /// Emergency overrides of approvals, by the time of their signature and the digest of their statement.
     Overrides = 46, "overrides", Three, texts: Erased, answers: None, person: Exported("override"),
-        restore: Named("emergency overrides were recorded: aegis act record-override --help");
+        restore: Named("emergency overrides were recorded: aegis approval send-override --help");
     /// The numbers of proposals on which only the cluster's deciders vote; values are empty.
     ClusterProposals = 47, "cluster_proposals", Three, texts: None, answers: None, person: None, restore: Implied;
     /// What the ledger did automatically with scheduled and recurring proposals, by proposal number.

@@ -231,7 +231,7 @@ fn execution_waits_for_the_certificate() {
     };
     let refusal = world.administer(execute.clone()).unwrap_err();
     assert_eq!(refusal.code(), "not_certified");
-    assert_eq!(refusal.kind(), RefusalKind::Conflict);
+    assert_eq!(refusal.problem_code().status(), 409);
     world.certify(1);
     world.administer(execute).unwrap();
     assert_eq!(world.status(proposal), Status::Monitoring);

@@ -67,7 +67,7 @@ fn commands_that_need_a_signature_are_refused_without_one() {
                  an administrator";
     let refusal = world.admin(step(no, Step::Cancel).into()).unwrap_err();
     assert_eq!(refusal.to_string(), expected_text);
-    assert_eq!(refusal.kind(), RefusalKind::Unauthenticated);
+    assert_eq!(refusal.problem_code().status(), 401);
     let steps = [
         Step::Review,
         Step::Open,

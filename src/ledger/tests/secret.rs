@@ -360,7 +360,7 @@ fn a_secret_vote_takes_only_valid_encrypted_ballots() {
         plain.to_string(),
         "This vote is secret. Update aegis to take part."
     );
-    assert_eq!(plain.kind(), RefusalKind::Conflict);
+    assert_eq!(plain.problem_code().status(), 409);
 
     let own = world.encrypt(1, no, &["for"]);
     let copied = world.cast_encrypted(2, no, own.clone(), 1);

@@ -133,10 +133,7 @@ fn an_author_cannot_choose_the_terms_of_a_request() {
         document.pointer_mut(place).unwrap()[field] = value;
         let world = &mut cluster.world;
         let outcome = world.propose_document(agent(REQUESTER), &document.to_string());
-        assert_eq!(
-            outcome.clone().unwrap_err().kind(),
-            RefusalKind::Unprocessable
-        );
+        assert_eq!(outcome.clone().unwrap_err().problem_code().status(), 422);
         assert_refused(outcome, words);
     }
     // The author leaves out the one who would refuse.

@@ -49,7 +49,7 @@ fn step(world: &mut World, proposal: ProposalNo, step: Step) -> Result<Receipt, 
 #[track_caller]
 fn assert_refused<T: std::fmt::Debug>(outcome: Result<T, Refusal>, words: &str) {
     let refusal = outcome.unwrap_err();
-    assert_eq!(refusal.kind(), RefusalKind::Unprocessable, "{refusal}");
+    assert_eq!(refusal.problem_code().status(), 422, "{refusal}");
     assert!(refusal.to_string().contains(words), "{refusal}");
 }
 

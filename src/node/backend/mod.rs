@@ -148,7 +148,7 @@ impl Backend for NodeBackend {
         &self,
         entry: Entry,
         credential: Credential,
-    ) -> BoxFuture<'_, Result<Answer, SubmitError>> {
+    ) -> BoxFuture<'_, Result<(LogIndex, Answer), SubmitError>> {
         self.writes.submit(entry, credential).boxed()
     }
 

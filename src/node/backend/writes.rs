@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use aegis_api::{Credential, SubmitError};
 use aegis_committee::{BallotForwarder, BallotForwarderConfig};
-use aegis_ledger::{Answer, Entry, ReceivedBallot};
+use aegis_ledger::{Answer, Entry, LogIndex, ReceivedBallot};
 use aegis_raft::{Decline, RaftNode, RaftSubmitError};
 use bytes::Bytes;
 use jiff::Timestamp;
@@ -58,7 +58,7 @@ impl Writes {
         &self,
         entry: Entry,
         credential: Credential,
-    ) -> Result<Answer, SubmitError> {
+    ) -> Result<(LogIndex, Answer), SubmitError> {
         self.check_can_write()?;
         if let Some(forwarder) = &self.forwarder {
             forwarder.forward_statement(&entry.command);
@@ -84,7 +84,8 @@ impl Writes {
             forwarder.forward(encoded.clone(), leaves)
         });
         self.received.add(encoded.clone(), signed);
-        match (self.replicate(encoded, Bytes::new()).await, forwarded) {
+        let replicated = self.replicate(encoded, Bytes::new()).await;
+        match (replicated.map(|(_, answer)| answer), forwarded) {
             // The validators have the ballots, and submit them to the next leader.
             (Err(error), Some(_)) => Err(SubmitError::Held(Box::new(error))),
             (Ok(answer), Some(Some(forwarded))) if self.needs_hints() => {
@@ -115,19 +116,25 @@ impl Writes {
         }
     }
 
-    async fn replicate(&self, encoded: Bytes, credential: Bytes) -> Result<Answer, SubmitError> {
+    async fn replicate(
+        &self,
+        encoded: Bytes,
+        credential: Bytes,
+    ) -> Result<(LogIndex, Answer), SubmitError> {
         if let Some(traces) = &self.traces {
             traces.submitted(&encoded);
         }
         let committed = self.raft.submit_for(encoded, credential).await;
         let committed = committed.map_err(|error| self.failure(error))?;
-        Answer::decode(&committed.answer).map_err(|error| {
-            tracing::error!(
-                target: targets::BACKEND, %error,
-                "cannot decode the leader's answer to a write"
-            );
-            SubmitError::Unknown
-        })
+        Answer::decode(&committed.answer)
+            .map(|answer| (LogIndex(committed.position.index), answer))
+            .map_err(|error| {
+                tracing::error!(
+                    target: targets::BACKEND, %error,
+                    "cannot decode the leader's answer to a write"
+                );
+                SubmitError::Unknown
+            })
     }
 
     /// Returns the answer with which the ledger would refuse an encoded entry.

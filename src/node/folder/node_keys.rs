@@ -1,4 +1,4 @@
-//! The output of `aegis folder keys`, from which the operator makes a node's certificates.
+//! The output of `aegis cluster folder keys`, from which the operator makes a node's certificates.
 
 use aegis_crypto::{Digest, Jwk};
 use serde::{Deserialize, Serialize};

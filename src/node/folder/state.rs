@@ -1,4 +1,4 @@
-//! The output of `aegis folder state`, from which a restore learns what a machine has and lacks.
+//! The output of `aegis cluster folder state`, from which a restore learns what a machine has and lacks.
 
 use std::io;
 use std::net::SocketAddr;

@@ -19,8 +19,8 @@ typed() { SHELL=/bin/bash script --quiet --return --command "exec $1" /dev/null 
 start_dev
 P=$(aegis propose --quiet --open --title Lunch --electorate demo-1)
 as 1 aegis vote "$P" for
-aegis proposals bundle "$P" --wait --out bundle
-aegis proposals certificate "$P" --with-result --out certificate
+aegis proposal bundle "$P" --wait --out bundle
+aegis proposal certificate "$P" --with-result --out certificate
 for file in bundle certificate; do sed s/Lunch/Feast/ $file >changed-$file; done
 
 # Lost output hides no verdict.
@@ -46,18 +46,18 @@ for agent in demo-{3,4,5}; do get '.status == "removed"' agent show "$agent"; do
 for output in unread closed; do
     exits 0 $output timeout 60 aegis status --watch
     exits 0 $output aegis --help
-    exits 1 $output aegis proposals bundle "$P"
+    exits 1 $output aegis proposal bundle "$P"
 done
 exits 1 full timeout 60 aegis status --watch
 exits 1 full aegis --help
-exits 1 aegis proposals show "$P" 2>/dev/full
-exits 0 aegis proposals bundle "$P" 1<>/dev/null
+exits 1 aegis proposal show "$P" 2>/dev/full
+exits 0 aegis proposal bundle "$P" 1<>/dev/null
 
 # A question that cannot be shown means no.
 REQUEST=$(as 1 aegis gate --need 1 --of demo-2 --detach ticket -- true)
-for errors in '&9' '&-' /dev/full; do exits 1 as 2 typed "aegis approvals approve $REQUEST 2>$errors"; done
+for errors in '&9' '&-' /dev/full; do exits 1 as 2 typed "aegis approval approve $REQUEST 2>$errors"; done
 get '.approved_by == []' approvals show "$REQUEST"
-as 2 typed "aegis approvals approve $REQUEST"
+as 2 typed "aegis approval approve $REQUEST"
 exits 0 full as 1 aegis gate --resume ticket
 
 # A refusal has its sentence, and then its problem document.
@@ -74,7 +74,7 @@ exits 5 aegis verify changed-bundle
 exits 2 aegis verify certificate --rule deploy
 exits 2 aegis verify bundle --cluster-id "$CLUSTER" --genesis "$AEGIS_GENESIS"
 aegis committee keys --post-quantum >anchor
-aegis proposals bundle "$P" --post-quantum --wait --out anchored
+aegis proposal bundle "$P" --post-quantum --wait --out anchored
 aegis init --dir other --committee
 AEGIS_GENESIS=other/genesis.json
 exits 1 aegis verify --bundle bundle

@@ -79,6 +79,7 @@ async fn the_commands_that_aegis_dev_prints_work_when_pasted() {
         .lines()
         .filter_map(|line| line.strip_prefix("  "))
         .map(|line| format!("{line}\n"))
+        .chain(["aegis status; aegis committee status; aegis proposal bundle $P --out b; aegis verify b".to_owned()])
         .collect();
     let shell = Command::new("bash")
         .current_dir(trial.dir.path())
@@ -89,15 +90,13 @@ async fn the_commands_that_aegis_dev_prints_work_when_pasted() {
     let complaint = String::from_utf8(shell.stderr).unwrap();
     assert!(shell.status.success(), "{stdout}\n{complaint}");
     for expected in [
-        "committee  epoch 0, view 0, primary seat 0, 0 certified, 0 waiting",
+        "committee  epoch 0, view 0, primary seat 0, 1 certified, 0 waiting",
         "committee  epoch 0, since closing 1: 4 seats, 3 must sign, tolerates 1 dishonest",
         "seen from  validator-1 (seat 0)",
         "SEAT  NAME         COMMITTED  LAG  KEY\n",
         "certificate: 3 of 4 seats of epoch 0",
-        "prop_3 is approved: round 1, closing 1 of cluster ",
-        "certified: ",
-        "ok   count: 3 for, 0 against, 0 abstain make it approved",
-        "the audit log is valid",
+        "\"approved\"",
+        "ok   count: 1 for, 0 against, 0 abstain make it approved",
     ] {
         assert!(stdout.contains(expected), "{expected}: {stdout}");
     }

@@ -1,4 +1,4 @@
-//! `aegis advice` on a real cluster, with a language model that lies.
+//! `aegis proposal advice` on a real cluster, with a language model that lies.
 
 use std::sync::{Arc, Mutex};
 

@@ -1,4 +1,4 @@
-//! Runs `aegis analyser` on a real cluster, against endpoints that answer like those of today's providers.
+//! Runs `aegis analysis reasons` on a real cluster, against endpoints that answer like those of today's providers.
 
 use std::sync::{Arc, Mutex};
 use std::time::{Duration, Instant};

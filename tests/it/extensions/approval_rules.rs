@@ -217,7 +217,7 @@ async fn an_approval_can_be_taken_back_until_it_is_used() {
     let refuse = ["approvals", "refuse", &withdrawn, "--agent", "b", "--key"];
     let (_, text) = said(&four, &[&refuse[..], &[&four.path("b.pem")]].concat());
     assert!(
-        has_line(&text, &format!("aegis proposals cancel {withdrawn}")),
+        has_line(&text, &format!("aegis proposal cancel {withdrawn}")),
         "{text}"
     );
     let cancel = ["proposals", "cancel", &withdrawn, "--agent", "a", "--key"];

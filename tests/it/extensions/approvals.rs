@@ -560,7 +560,7 @@ fn without_reading_everything(command: &Command) -> Command {
     bounded
 }
 
-/// `aegis proposals cancel` withdraws the request of a killed gate, and the next gate removes its copies.
+/// `aegis proposal cancel` withdraws the request of a killed gate, and the next gate removes its copies.
 #[tokio::test(flavor = "multi_thread")]
 async fn a_gate_that_is_killed_leaves_nothing_behind() {
     let four = Four::start().await;

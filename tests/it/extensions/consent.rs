@@ -68,7 +68,7 @@ fn a_voter_sees_the_effect_and_only_a_person_is_asked(four: &Four, request: &str
     }
     let shown = four.ok(&["proposals", "show", request]);
     assert!(
-        shown.contains("aegis approvals approve") && !shown.contains("not signed"),
+        shown.contains("aegis approval approve") && !shown.contains("not signed"),
         "{shown}"
     );
 

@@ -70,7 +70,7 @@ async fn start(mirror: &mut MirrorProcess, words: &[&str]) {
     eventually("the mirror serves", async || mirror.status().await).await;
 }
 
-/// Returns the exit code and the results of `aegis checkpoint --compare`.
+/// Returns the exit code and the results of `aegis audit checkpoint --compare`.
 fn compare(genesis: &str, words: &[&str]) -> (i32, Value) {
     let output = aegis(
         &[

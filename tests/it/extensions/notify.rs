@@ -378,7 +378,7 @@ async fn an_approver_is_notified_at_once_and_reminded_later() {
         "To: ann@example.org",
         "Message-ID: <",
         "4f2a",
-        "aegis approvals approve prop_1",
+        "aegis approval approve prop_1",
         &page,
     ] {
         assert!(mail.contains(part), "{part}: {mail}");
@@ -483,7 +483,7 @@ async fn people_who_have_not_voted_are_reminded_once() {
         })
         .await;
     let chat = chat["chat"]["text"].as_str().unwrap();
-    assert!(chat.contains("aegis proposals show prop_1"), "{chat}");
+    assert!(chat.contains("aegis proposal show prop_1"), "{chat}");
     assert!(chat.contains(&format!("{PUBLIC_URL}/prop_1")), "{chat}");
     let record = told.folder.join("notify/votes.json");
     eventually("the reminders are recorded", || async {
@@ -738,7 +738,7 @@ async fn a_member_is_told_of_a_new_key_even_if_notify_did_not_run() {
     let chat = chat.await["chat"]["text"].to_string();
     let kid = event["kid"].as_str().unwrap();
     assert!(
-        chat.contains("aegis agent end-key a2") && chat.contains(kid),
+        chat.contains("aegis agent revoke-key a2") && chat.contains(kid),
         "{chat}"
     );
 }

@@ -212,7 +212,7 @@ async fn a_safe_pays_once_for_each_decision_also_after_all_seats_were_replaced()
     let withdrawn = printed(treasury.ask("--value 1wei"));
     printed(treasury.run(&format!("proposals cancel {withdrawn}")));
     let next = treasury.ask("--value 1wei");
-    let advice = format!("aegis seal --resume {withdrawn} --empty");
+    let advice = format!("aegis signer request --resume {withdrawn} --empty");
     assert!(
         String::from_utf8_lossy(&next.stderr).contains(&advice),
         "{next:?}"

@@ -1,4 +1,4 @@
-//! `aegis signer` and `aegis seal`, with the programs that read the signatures: `sshd` and `ssh-keygen`.
+//! `aegis signer` and `aegis signer request`, with the programs that read the signatures: `sshd` and `ssh-keygen`.
 
 use std::fs::{self, File};
 use std::io::Read as _;

@@ -115,7 +115,7 @@ async fn vote_in_a_browser(cluster: &Cluster, proposal: &str, [label, other]: [&
                     signed: aud,confidence,digest,encrypted,iat,jti,proposal,round,seq,sub\n";
     assert!(told.contains(expected), "{told}");
     let codes = [after(&told, "checked: ")[0], after(&told, "code: ")[0]];
-    let check = after(&told, "check: aegis ballot ")[0];
+    let check = after(&told, "check: aegis proposal ballot ")[0];
     check_and_find(cluster, check, other, codes).await;
 }
 
@@ -195,7 +195,7 @@ async fn people_and_programs_vote_in_secret_as_in_any_other_vote() {
     let told = vote_after_a_challenge(&cluster, 2, &[&proposal, "against"]);
     assert!(told.contains("add --genesis"), "{told}");
     let codes = after(&told, "encrypted ballot: ").try_into().unwrap();
-    let check = after(&told, "  aegis ballot ")[0].to_owned();
+    let check = after(&told, "  aegis proposal ballot ")[0].to_owned();
     check_and_find(&cluster, &check, "for", codes).await;
     run_client("/usr/bin/python3", "secret.py", &cluster, 3, &proposal);
     vote_in_a_browser(&cluster, &proposal, ["Abstain", "for"]).await;

@@ -17,7 +17,7 @@ restart_with_certificate() {
 
 vote() {
     for voter in ann bob cy; do aegis vote --agent "$voter" --key "$voter.pem" "$1" for >/dev/null; done
-    aegis proposals certificate "$1" --wait --timeout 90 --out "$1.certificate" >/dev/null
+    aegis proposal certificate "$1" --wait --timeout 90 --out "$1.certificate" >/dev/null
 }
 
 has_roles() {
@@ -63,7 +63,7 @@ for host in 1 2 3 4; do
         -e '/^\[autopilot\]/a replace = true' -e '$a [raft]\nlog_kept = 5000' "/disks/$host/node.toml"
     start "$host"
 done
-until_true 'the cluster runs' aegis proposals list
+until_true 'the cluster runs' aegis proposal list
 # The operator's offline copy learns nothing about what follows.
 cp -a cluster/operator offline-copy
 for voter in ann bob cy; do
@@ -71,7 +71,7 @@ for voter in ann bob cy; do
     aegis agent register "$voter" --type human --key "$voter.pem" --registrar-key cluster/operator/registrar.pem
 done
 aegis space group ops ann bob cy
-aegis act set-approval-rule deploy ops 1
+aegis approval set-rule deploy ops 1
 
 start 5
 run "aegis init --dir cluster --add-node --standby --zone e --host 10.0.0.5 --through '$THROUGH'"
@@ -92,7 +92,7 @@ restart_with_certificate 2
 check 'after the loss of one disk' 1
 
 run "$(from_page 'snapshot save')"
-aegis act set-approval-rule deploy ops 3
+aegis approval set-rule deploy ops 3
 vote "$(aegis propose --quiet --open --title 'After the backup')"
 restore=$(from_page 'restore /backup.* --through')
 

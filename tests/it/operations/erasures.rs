@@ -197,8 +197,8 @@ async fn one_cleaning_removes_an_override_and_a_title_whose_orders_are_minutes_a
     clock.set("+1800");
     four.ok(&["act", "erase-proposal", "prop_1"]);
     let told = |erasure| four.ok(&["act", "erasures", erasure]);
-    assert!(told("erasure_1").contains("aegis act erase-proposal prop_1"));
-    assert!(told("erasure_2").contains("cancel the draft: aegis proposals cancel prop_1"));
+    assert!(told("erasure_1").contains("aegis erasure erase-proposal prop_1"));
+    assert!(told("erasure_2").contains("cancel the draft: aegis proposal cancel prop_1"));
     four.ok(&["proposals", "cancel", "prop_1"]);
     for (erasure, ahead_s) in [("erasure_1", WEEK_S + 600), ("erasure_2", WEEK_S + 2_400)] {
         clock.set(&format!("+{ahead_s}"));

@@ -109,7 +109,7 @@ decide() {
     local proposal
     proposal=$(aegis propose --quiet --open --title "$1")
     vote "$proposal"
-    aegis proposals certificate "$proposal" --wait --out "$proposal.certificate" >/dev/null
+    aegis proposal certificate "$proposal" --wait --out "$proposal.certificate" >/dev/null
 }
 
 register() {
@@ -155,7 +155,7 @@ follow() {
         for folder in /secure/cluster/node-*; do mv "$folder" "$machines/${folder##*-}"; done
         ;;
     *" --through 'ssh "*) let_nodes_make_their_keys "$line" ;;
-    'aegis config check '*) (on 1 $line) ;;
+    'aegis cluster config check '*) (on 1 $line) ;;
     'aegis serve '*)
         for id in 1 2 3 4; do start "$id"; done
         until_true 'the cluster has four members' members 4
@@ -225,7 +225,7 @@ follow() {
         agree "$line" | tee /run/last
         change=$(grep -o 'prop_[0-9]*' /run/last | head -n 1)
         vote "$change"
-        aegis proposals certificate "$change" --wait --out change.certificate
+        aegis proposal certificate "$change" --wait --out change.certificate
         until_true 'node 5 has replaced node 2' \
             bash -c "$line --yes | grep 'has replaced'"
         stop 2
@@ -269,7 +269,7 @@ follow() {
         exchange_authority
         ;;
     # The cluster was restored before, so that its tokens have higher numbers.
-    'aegis token end tok_1') run "${line/tok_1/$(aegis -o json token list | json '["tokens"][0]["token_id"]')}" ;;
+    'aegis token revoke tok_1') run "${line/tok_1/$(aegis -o json token list | json '["tokens"][0]["token_id"]')}" ;;
     # A node that has just started is not reached at once.
     'aegis cluster level '*) until_true "$line works" ${line% --without 5} ;;
     'aegis restore '*)
@@ -287,9 +287,9 @@ follow() {
     'aegis doctor') $line || [ $? = 5 ] ;;
     'aegis doctor --config '*) (on 1 ${line/node.toml//var/lib/aegis/node.toml}) ;;
     *' --head 4f0c...') run "${line/4f0c.../$(aegis -o json audit verify | json '["head"]')}" ;;
-    'aegis checkpoint '*)
+    'aegis audit checkpoint '*)
         decide 'For a checkpoint'
-        until_true 'there is a checkpoint' aegis checkpoint
+        until_true 'there is a checkpoint' aegis audit checkpoint
         # The seat of node 2 was given to another, and two committees were founded.
         run "$line --committee-certificates change.certificate \
             --accept-founding founding.json --accept-founding founding-2.json"
@@ -325,11 +325,13 @@ use_a_plain_cluster() {
     register alice human
     (
         # As the page says, a request that fails is sent again.
-        curl() { until_true "curl $* works" command curl "$@" && cat /run/last; }
-        eval "$(sed -n '/^```sh$/,/^```$/ { /^```/!p }' "$project/docs/http.md")"
+        curl() { until_true "curl $* works" command curl --fail-with-body "$@" && cat /run/last; }
+        # shellcheck source=tests/it/support/blocks.sh
+        . "$project/tests/it/support/blocks.sh"
+        eval "$(blocks "$project/docs/http.md" 3 5 1)"
     ) | tee decided
     [ "$(tail -n 1 decided)" = '"approved"' ] || fail "the proposal is not approved: $(cat decided)"
-    run 'aegis propose --open --title Dinner && aegis proposals show prop_2 && aegis proposals && aegis results prop_1'
+    run 'aegis propose --open --title Dinner && aegis proposal show prop_2 && aegis proposal && aegis results prop_1'
     run 'aegis status && aegis -o json status && { aegis doctor || [ $? = 5 ]; }'
     run 'aegis snapshot save --into /backup && aegis snapshot status /backup/*.snapshot'
     curl -sf --cacert /secure/cluster/ca.pem https://10.0.0.1:8003/metrics
@@ -337,7 +339,7 @@ use_a_plain_cluster() {
     find "$machines" /secure /backup
     all_machines_are_lost
     run 'aegis restore /backup/*.snapshot --operator /secure/cluster/operator --host 10.0.0.1'
-    aegis --help | sed '/^Do more/,$d'
+    aegis -h
     for words in init serve status doctor cluster snapshot\ {save,restore} restore agent propose vote proposals; do
         run "aegis $words -h"
     done
@@ -352,7 +354,7 @@ exec unshare --mount sh -c "mount --bind /run/own/${1#*@} /var/lib/aegis && ${*:
 END
     chmod +x /run/own/ssh
     PATH=/run/own:$PATH run "${1/secure/run/own}"
-    for id in 1 2 3; do aegis config check "/run/own/10.0.0.$id/node.toml"; done
+    for id in 1 2 3; do aegis cluster config check "/run/own/10.0.0.$id/node.toml"; done
     rm -r /run/own
 }
 
@@ -403,7 +405,7 @@ found_the_first() {
     done
     aegis committee found --out founding.json "${seats[@]}" --yes
     vote "$proposal"
-    aegis proposals certificate "$proposal" --wait --out it.certificate
+    aegis proposal certificate "$proposal" --wait --out it.certificate
     run 'aegis verify it.certificate --genesis /secure/cluster/genesis.json --accept-founding founding.json'
     ! aegis verify it.certificate --genesis /secure/cluster/genesis.json 2>/run/last
     grep -e --accept-founding /run/last

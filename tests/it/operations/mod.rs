@@ -10,6 +10,7 @@ mod erasures;
 mod everything;
 mod exports;
 mod guide;
+mod help;
 mod life;
 mod observed;
 mod outputs;

@@ -84,18 +84,18 @@ in_hours() { date -u -d "$1 hours" +%FT%TZ; }
 
 # Commands without a cluster
 printf '2 1\n2 1 2 0\n1 2 1 0\n0\n"Ann"\n"Ben"\n"Chair"\n' >election.blt
-shows count election.blt
+shows election count election.blt
 shows keygen ann.pem
 delivers keygen --show ann.pem
 delivers_text completions fish
 shows bench gossip --mirrors 4 --warmup 1m
 mkdir own
-delivers folder keys --dir own
-aegis folder keys --dir own >own.json
+delivers cluster folder keys --dir own
+aegis cluster folder keys --dir own >own.json
 aegis init --dir single --nodes 1 --node-keys own.json
 tar -C single/node-1 -cf own.tar .
-shows folder take --dir own <own.tar
-shows config check own/node.toml
+shows cluster folder take --dir own <own.tar
+shows cluster config check own/node.toml
 
 # The nodes of a plain cluster
 shows init --dir c --nodes 1 --host "$HOST"
@@ -111,10 +111,12 @@ node() {
 node 1
 answers 8003/readyz
 shows status
-shows autopilot
+shows cluster status
+shows cluster autopilot
 shows snapshot save backup
 shows snapshot status backup
 shows doctor --config c/node-1/node.toml
+shows cluster doctor --config c/node-1/node.toml
 shows cluster level
 shows cluster level hold
 test -e c/node-1/store/mark-level-held
@@ -122,9 +124,8 @@ shows cluster level release
 test ! -e c/node-1/store/mark-level-held
 shows cluster level raise
 shows cluster correct-time
-changes import election election.blt
+changes election import election.blt
 has .proposal_id
-changes import preflib election.blt
 changes bench --agents 4 --ballots 8 --connections 1 --duration 1s --warmup 0
 shows init --dir c --add-node --standby --host "$HOST"
 node 2
@@ -149,13 +150,13 @@ shows restore backup --operator c/operator --host "$HOST"
 rm -r c/node-1/store
 shows snapshot restore backup --to c/node-1/node.toml
 test -d c/node-1/store
-delivers folder state --dir c/node-1
-delivers_text folder backup 2000000000000 --dir c/node-1
+delivers cluster folder state --dir c/node-1
+delivers_text cluster folder backup 2000000000000 --dir c/node-1
 cp -r c/node-1 earlier
 aegis restore c/node-1
 tar -C c/node-1/store --exclude 'replaced-*' -cf data.tar .
-shows folder take-data --dir earlier <data.tar
-shows folder retire 1 --dir earlier
+shows cluster folder take-data --dir earlier <data.tar
+shows cluster folder retire 1 --dir earlier
 unset AEGIS_ENDPOINT AEGIS_TOKEN_FILE
 
 has_started() { [ -s out ] || curl -sS "$(cat aegis-dev-*/registrar/address)"; }
@@ -167,16 +168,16 @@ stop
 # The rules of a new cluster with a committee
 start_dev
 get '.version += 1 | .appeal_window_s = 0 | .implementation_delay_s = 0' policy show significant >quick.json
-changes act install-policy quick.json
+changes policy install quick.json
 get '.version += 1 | .arbiter = "demo-6" | .max_rounds = 2 | .tally_closes = true | .accuracy_when_verified = true
     | .implementation_delay_s = 0 | .open_proposals_per_author = 100' policy show standard >standard.json
-aegis act install-policy standard.json
+aegis policy install standard.json
 shows policy list
 shows policy show standard
 shows policy upgrade
-changes act allow-secret-votes
-changes act allow-signers
-changes act name-deciders demo-1,demo-2,demo-3
+changes policy allow-secret-votes
+changes signer allow
+changes cluster name-deciders demo-1,demo-2,demo-3
 changes space role demo-1 manager
 changes space group ops demo-1 demo-2
 
@@ -187,27 +188,28 @@ vote "$P" for 1 2 3 4 5 6
 eventually get .executed_at proposals show "$P"
 become 1
 END=$(in_hours 2)
-changes act plan-meeting Assembly Hall demo-1 demo-2 --starts-at "$(date -u -d '15 seconds' +%FT%TZ)" --ends-at "$END"
+changes meeting create Assembly Hall demo-1 demo-2 --starts-at "$(date -u -d '15 seconds' +%FT%TZ)" --ends-at "$END"
 has .meeting_id
+shows meeting list
 MEETING=$(api meetings | jq -er '.meetings[0].meeting_id')
-changes act give-notice "$MEETING" '' --agenda Elections
+changes meeting give-notice "$MEETING" '' --agenda Elections
 motion() {
     aegis propose --print --deadline "$END" "$@" | jq ".metadata.aegis.meeting = \"$MEETING\"" >motion.json
     aegis propose --quiet --file motion.json
 }
 MOTION=$(motion --title Motion)
 ELECTION=$(motion --title Chair --method plurality --tie undecided --options ann --options ben)
-changes act attend "$MEETING"
-as 2 aegis act attend "$MEETING"
-as 3 aegis act attend "$MEETING"
+changes meeting attend "$MEETING"
+as 2 aegis meeting attend "$MEETING"
+as 3 aegis meeting attend "$MEETING"
 become 4
-changes act give-proxy "$MEETING" --holder demo-3
+changes meeting give-proxy "$MEETING" --holder demo-3
 become 3
-changes act accept-proxy "$MEETING" demo-4
+changes meeting accept-proxy "$MEETING" demo-4
 
 # Drafts and shared state
 become 1
-shows draft new --title Lunch --text soup
+shows draft create --title Lunch --text soup
 has .id
 D=$(get '.drafts[0].id' draft list)
 shows draft list
@@ -230,55 +232,56 @@ get '.drafts == []' draft list
 shows draft import draft.json
 changes draft submit "$(get '.drafts[0].id' draft list)" --yes
 P=$(newest)
-aegis proposals review "$P"
-shows comment "$P" fine
+aegis proposal review "$P"
+shows proposal comment "$P" fine
 get '.comments != []' comment "$P"
-notes shared new tags --type or-set
+notes shared create tags --type or-set
 shows shared add tags a
 aegis shared add tags b
 shows shared remove tags b
 get '.value == ["a"]' shared get tags
 shows shared set colour red
-shows shared get colour
+shows shared show colour
 notes shared delete colour --yes
 get '.objects | length == 1' shared list
 shows shared list
 
 # Proposals and votes
-changes proposals cancel "$P" --yes
+changes proposal cancel "$P" --yes
 delivers propose --title Lunch --print
+delivers proposal create --title Lunch --print
 changes propose --title Lunch --electorate demo-1,demo-2
 has .proposal_id
 P=$(newest)
-changes proposals review "$P"
-changes proposals open "$P"
+changes proposal review "$P"
+changes proposal open "$P"
 changes vote "$P" for --reason tasty
-shows advice "$P"
+shows proposal advice "$P"
 become_administrator
-changes act detect "$P" demo-1 0.1
-changes proposals tally "$P"
-delivers proposals certificate "$P" --wait
-delivers proposals certificate "$P" --with-result --wait
-delivers proposals bundle "$P" --wait
-shows proposals bundle "$P" --out bundle
+changes analysis detect "$P" demo-1 0.1
+changes proposal tally "$P"
+delivers proposal certificate "$P" --wait
+delivers proposal certificate "$P" --with-result --wait
+delivers proposal bundle "$P" --wait
+shows proposal bundle "$P" --out bundle
 shows verify bundle
-shows proposals
-shows proposals list
-shows proposals show "$P"
-shows proposals rounds "$P"
+shows proposal
+shows proposal list
+shows proposal show "$P"
+shows proposal rounds "$P"
 shows results "$P"
 shows search Lunch
 become 2
-changes act appeal "$P" unfair
+changes proposal appeal create "$P" unfair
 become_administrator
-changes act review "$P" fair
-changes act hear "$P" heard
-changes act decide "$P" fair
+changes proposal appeal review "$P" fair
+changes proposal appeal hear "$P" heard
+changes proposal appeal decide "$P" fair
 reaches "$P" implementation
-changes proposals execute "$P"
-changes act verify "$P"
-changes act judge "$P" demo-1 --innocent
-changes act report "$P" good
+changes proposal execute "$P"
+changes proposal confirm-outcome "$P"
+changes analysis judge "$P" demo-1 --innocent
+changes proposal report "$P" good
 DECIDED=$P
 P=$(propose --open --electorate demo-1,demo-2)
 for round in 1 2; do
@@ -287,69 +290,69 @@ for round in 1 2; do
     vote "$P" against 2
 done
 become 6
-changes act rule "$P" because --approve
+changes proposal arbitrate "$P" because --approve
 become_administrator
 P=$(propose --open)
 for voter in 4 5 6; do as $voter aegis vote "$P" for --reason bribed; done
-changes analyser --url "$SERVER" --model any --once
+changes analysis reasons --url "$SERVER" --model any --once
 vote "$P" for 1 2 3
-changes act resume "$P"
-changes act reset-reputations
+changes proposal resume "$P"
+changes agent reset-reputations
 P=$(propose --open --secret --rounds 1)
 become 1
 changes vote "$P" for
-shows ballot find "$P"
-shows ballot check "$P" for --seed "$(printf '%032d' 1)"
-changes act delegate demo-2
-shows act delegations
-changes act revoke
-changes act revoke-all
+shows proposal ballot find "$P"
+shows proposal ballot check "$P" for --seed "$(printf '%032d' 1)"
+changes delegation create demo-2
+shows delegation list
+changes delegation revoke
+changes delegation revoke-all
 
-eventually aegis act open-vote "$MEETING" "$MOTION"
-changes act cancel-vote "$MEETING" "$MOTION"
-changes act open-vote "$MEETING" "$ELECTION"
+eventually aegis meeting open-vote "$MEETING" "$MOTION"
+changes meeting cancel-vote "$MEETING" "$MOTION"
+changes meeting open-vote "$MEETING" "$ELECTION"
 vote "$ELECTION" ann 1
 vote "$ELECTION" ben 2
-changes act call-last "$MEETING" "$ELECTION"
+changes meeting close-vote "$MEETING" "$ELECTION"
 
 # Approvals
 become_administrator
-changes act set-approval-rule deploy ops 1 --overriders ops
-changes act require-signed-requests deploy
-changes act require-approval-rules
-changes act allow-any-approvers
-shows approvals rules
+changes approval set-rule deploy ops 1 --overriders ops
+changes approval require-signed-requests deploy
+changes approval require-rules
+changes approval allow-any-approvers
+shows approval rules
 become 1
 changes gate --rule deploy --detach ticket -- touch ran
 P=$(newest)
 become 2
-shows approvals
-shows approvals list
-shows approvals show "$P"
-changes approvals approve "$P" --yes
+shows approval
+shows approval list
+shows approval show "$P"
+changes approval approve "$P" --yes
 become 1
 passes_on gate --resume ticket
 test -e ran
 P=$(aegis gate --rule deploy --detach ticket -- true)
 become 2
-changes approvals refuse "$P"
+changes approval refuse "$P"
 # The plain cluster has stopped, so the override stays in its file.
 passes_on gate --rule deploy --override fire --endpoint "http://$HOST:8003" --timeout 1 -- true
-changes act record-override "$(jq -r .statement override-*.json)"
-shows approvals record-override override-*.json
+changes approval send-override "$(jq -r .statement override-*.json)"
+shows approval record-override override-*.json
 test ! -e override-*.json
-shows approvals overrides
+shows approval overrides
 become_administrator
-changes act end-approval-rule deploy
-changes act set-tiers spending content.amount --over 1000=significant
-changes act require-open-votes spending
-shows act tiers
-changes act end-tiers spending
+changes approval delete-rule deploy
+changes policy set-tiers spending content.amount --over 1000=significant
+changes policy require-open-votes spending
+shows policy tiers
+changes policy delete-tiers spending
 
 # Signers and federations
 approve_newest() {
     P=$(newest)
-    as 2 aegis approvals approve "$P" --yes
+    as 2 aegis approval approve "$P" --yes
 }
 changes signer create prod --kind ssh --need 1 --of demo-2 --logins root --longest 1h
 has .proposal_id
@@ -361,15 +364,15 @@ delivers signer key prod
 notes signer sync prod
 aegis signer key prod >id.pub
 become 1
-changes seal prod id.pub --login root --for 10m --detach
+changes signer request prod id.pub --login root --for 10m --detach
 approve_newest
-delivers seal --resume "$P" --out -
+delivers signer request --resume "$P" --out -
 shows signer certificates prod
-changes act revoke-request "$P"
-changes act request-signature "$DECIDED" decisions
+changes signer revoke-request "$P"
+changes signer request-signature "$DECIDED" decisions
 become_administrator
 changes signer change prod --longest 2h
-changes signer end prod --yes
+changes signer delete prod --yes
 changes space create board --public --members 10
 has .id
 get '.quota.members == 10' space show board
@@ -392,19 +395,18 @@ has .kid
 KID=$(get .kid keygen second.pem)
 changes agent add-key ann --new-key second.pem
 has ".kid == \"$KID\""
-changes act refuse-key ann "$KID" --agent ann --key ann.pem
-changes agent end-key ann "$KID" --yes
-changes agent rename ann Ann
-changes act rename-agent ann Anna
+changes agent refuse-key ann "$KID" --agent ann --key ann.pem
+changes agent revoke-key ann "$KID" --yes
+changes agent rename ann Anna
 changes agent report ann --phi 0.5 --coherence 0.5 --stability 0.5 --divergence 0.5 --consciousness-level 0.5
-changes act stake ann 5
-changes act appoint-operator ann
-changes act dismiss-operator ann
-changes agent token ann --out ann.token
-changes token issue --role reader --out reader.token
+changes agent report-stake ann 5
+changes agent appoint-operator ann
+changes agent dismiss-operator ann
+changes token create ann --out ann.token
+changes token create --role reader --out reader.token
 has .token_id
 shows token list
-changes token end "$(get '.tokens[-1].token_id' token list)" --yes
+changes token revoke "$(get '.tokens[-1].token_id' token list)" --yes
 shows agent list
 shows agent show ann
 shows agent export ann --out ann.jsonl
@@ -436,7 +438,7 @@ printf 'name\nEve\n' >people.csv
 delivers registrar invite --file people.csv
 changes registrar revoke ben
 aegis registrar invite --id cy --name Cy
-changes act revoke-invitation cy
+changes registrar revoke-invitation cy
 shows registrar invited
 shows registrar mail board --mails-a-day 5
 get '.mails_a_day == 5' registrar mail board
@@ -462,19 +464,19 @@ changes space look board --title Board
 changes space quota board --members 20
 changes space policy board standard significant
 aegis space create empty
-changes space rename empty void
-changes act rename-space void nothing
+changes space rename empty nothing
 changes space remove nothing --yes
-changes act set-retention board standard --days 30
-changes act set-ballot-retention board --days 4w
-changes act erase-texts demo-1
+changes erasure set-retention board standard --days 30
+changes erasure set-ballot-retention board --days 4w
+changes erasure erase-texts demo-1
 has .erasure_id
 E=$(get '.erasures[0].erasure_id' act erasures)
-shows act erasures
-changes act suspend-erasure "$E" --until "$(in_hours 1)"
-changes act resume-erasure "$E"
-changes act withdraw-erasure "$E"
-changes act erase-proposal "$DECIDED" --yes
+shows erasure list
+shows erasure show "$E"
+changes erasure suspend "$E" --until "$(in_hours 1)"
+changes erasure resume "$E"
+changes erasure withdraw "$E"
+changes erasure erase-proposal "$DECIDED" --yes
 changes space close board --yes
 changes space delete board --yes
 
@@ -495,8 +497,8 @@ shows audit verify
 delivers audit export
 shows audit proof 1
 shows audit consistency 1
-delivers checkpoint
-delivers checkpoint --verify
+delivers audit checkpoint
+delivers audit checkpoint --verify
 shows space export default --dir export
 changes space record-export default --dir export
 shows mirror --from "$AEGIS_ENDPOINT" --once
@@ -517,18 +519,18 @@ if [ "$MODE" = json ]; then
 fi
 
 # The end of the meeting
-eventually aegis proposals certificate "$ELECTION"
+eventually aegis proposal certificate "$ELECTION"
 become 1
-changes act record-lot "$MEETING" "$ELECTION" ann
-changes act end-meeting "$MEETING"
-changes act draft-minutes "$MEETING" "$(printf '%064d' 1)"
-changes act sign-minutes "$MEETING" "$(api "meetings/$MEETING" | jq -er .minutes.digest)"
+changes meeting record-lot "$MEETING" "$ELECTION" ann
+changes meeting end "$MEETING"
+changes meeting draft-minutes "$MEETING" "$(printf '%064d' 1)"
+changes meeting sign-minutes "$MEETING" "$(api "meetings/$MEETING" | jq -er .minutes.digest)"
 
 # The committee
 become_administrator
-aegis act name-deciders demo-4,demo-5,demo-6
+aegis cluster name-deciders demo-4,demo-5,demo-6
 become 1
-changes act refuse-deciders
+changes cluster refuse-deciders
 become_administrator
 shows committee status
 shows committee evidence

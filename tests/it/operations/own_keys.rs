@@ -79,9 +79,10 @@ async fn a_node_takes_files_only_for_its_own_keys_and_only_once() {
             "mkdir -p {dir}/lost+found && aegis init --nodes 1 --committee --host {host} --dir {dir}"
         )
     };
-    let deliver =
-        |dir: &str, to: &str| format!("tar -C {dir}/node-1 -c . | aegis folder take --dir {to}");
-    machines.ok(&format!("aegis folder keys --dir {host} >own.json && mkdir new && aegis folder keys --dir new >new.json"));
+    let deliver = |dir: &str, to: &str| {
+        format!("tar -C {dir}/node-1 -c . | aegis cluster folder take --dir {to}")
+    };
+    machines.ok(&format!("aegis cluster folder keys --dir {host} >own.json && mkdir new && aegis cluster folder keys --dir new >new.json"));
     machines.ok(&init("whole"));
     machines.refuses(&deliver("whole", &host), "not made for this node's keys");
     machines.ok(&format!(

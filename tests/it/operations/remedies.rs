@@ -396,7 +396,7 @@ async fn a_committee_without_a_quorum_is_replaced(shell: &mut Shell) {
     }
     for line in [
         "aegis status",
-        "aegis autopilot",
+        "aegis cluster autopilot",
         "aegis committee rotate-key node-1 --out new.pem",
     ] {
         let said = run(&cluster, line, |_| {});
@@ -411,7 +411,7 @@ async fn a_committee_without_a_quorum_is_replaced(shell: &mut Shell) {
     assert_eq!(with_code(&after, "seat_silent"), None, "{after}");
     assert!(with_code(&after, "committee_small").is_some(), "{after}");
     let verify = format!(
-        "aegis proposals certificate {} --wait --out certificate && \
+        "aegis proposal certificate {} --wait --out certificate && \
          aegis verify certificate --genesis c/genesis.json --accept-founding founding.json",
         ballot.proposal
     );

@@ -23,14 +23,14 @@ remove_old_data() {
     until_true 'the cluster is healthy' is_healthy
 }
 
-has_status() { [ "$(aegis -o json proposals show "$1" | json 'it["status"]')" = "$2" ] || fail "$1 is not $2"; }
+has_status() { [ "$(aegis -o json proposal show "$1" | json 'it["status"]')" = "$2" ] || fail "$1 is not $2"; }
 
 check_drill() {
     local before
     before=$(fingerprint /secure/cluster/operator /backup)
     run "$1"
     said 'prop_2: voting ends'
-    said 'aegis act withdraw-erasure erasure_1'
+    said 'aegis erasure withdraw erasure_1'
     refuses 1 'still runs' "${1% --dry-run}"
     refuses 1 'still runs' "${1% --dry-run} --timeout 1 --through '$THROUGH'"
     run "${1% --dry-run} --host 10.0.0.5"
@@ -79,7 +79,7 @@ END
     start 1 2 3
     remove_old_data 1 2 3
     has_status prop_2 voting
-    refuses 1 token 'aegis proposals --token-file cluster/operator/reader.token'
+    refuses 1 token 'aegis proposal --token-file cluster/operator/reader.token'
 }
 
 start 1 2 3
@@ -90,18 +90,18 @@ for line in "${commands[@]}"; do
         until_true 'the cluster is healthy' is_healthy
         run 'aegis status'
         ;;
-    'aegis agent register '*) run "$line && aegis act name-deciders alice" ;;
+    'aegis agent register '*) run "$line && aegis cluster name-deciders alice" ;;
     'aegis snapshot save '*)
         aegis propose --open --title Door
-        aegis token issue --role reader --out cluster/operator/reader.token
+        aegis token create --role reader --out cluster/operator/reader.token
         aegis space create choir
         aegis space delete choir
         run "$line"
         rm /backup/erased-*
         [ "$(ls /backup)" = monday.aegis ] || fail 'the backup is not one file'
         aegis vote prop_2 for --agent alice --key alice.pem
-        aegis token end tok_1
-        aegis act withdraw-erasure erasure_1
+        aegis token revoke tok_1
+        aegis erasure withdraw erasure_1
         ;;
     *' --dry-run') check_drill "$line" ;;
     'aegis cluster replace '*) check_replacement "$line --yes" ;;

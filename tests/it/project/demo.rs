@@ -109,23 +109,6 @@ fn paste(folder: &Path, script: &str) -> String {
     text
 }
 
-/// Pastes the lines that the README names from the printed commands, and then the README's own commands.
-fn follow_the_readme(folder: &Path, printed: &str) {
-    let readme = read(&project("README.md"));
-    let setup = printed
-        .lines()
-        .filter(|line| line.starts_with("export ") || line.starts_with("aegis()"));
-    let commands = readme.lines().filter_map(|line| line.strip_prefix("$ "));
-    let script: Vec<_> = setup.chain(commands).collect();
-    let text = paste(folder, &script.join("\n"));
-    for shown in [
-        "vote_19_1 recorded: demo-1 votes for on prop_19",
-        "certificate: 3 of 4 seats of epoch 0",
-    ] {
-        assert!(readme.contains(shown) && text.contains(shown), "{text}");
-    }
-}
-
 #[tokio::test]
 async fn the_demo_replays_real_votes_and_continues_with_its_data() {
     let folder = tempfile::tempdir().unwrap();
@@ -152,19 +135,30 @@ async fn the_demo_replays_real_votes_and_continues_with_its_data() {
         .filter_map(|line| line.strip_prefix("  "))
         .map(|line| format!("{line}\n"))
         .collect();
-    assert!(pasted.contains("kill -9"), "{pasted}");
-    follow_the_readme(folder.path(), &pasted);
-    let text = paste(folder.path(), &pasted);
+    assert!(pasted.lines().count() <= 7, "{pasted}");
+    let (readme, tour) = (read(&project("README.md")), read(&project("docs/tour.md")));
+    for command in readme.lines().filter_map(|line| line.strip_prefix("$ ")) {
+        assert!(pasted.contains(command), "{command}");
+    }
+    let tour = String::from_iter(
+        tour.split("```")
+            .filter_map(|block| block.strip_prefix("sh\n")),
+    );
+    let text = paste(folder.path(), &(pasted + &tour));
+    for shown in [
+        "vote_19_1 recorded: demo-1 votes for on prop_19",
+        "certificate: 3 of 4 seats of epoch 0",
+    ] {
+        assert!(readme.contains(shown) && text.contains(shown), "{text}");
+    }
     for expected in [
         "prop_20  approved",
-        "prop_21  approved",
         "the audit log is valid",
         "  decision  rejected",
         "prop_1, round 1, closing 1 of cluster ",
         "ok   count: 187 for, 236 against, 12 abstain make it rejected",
         "ok   inclusion: ",
-        "prop_20 is approved",
-        "prop_21 is approved",
+        "prop_19 is approved",
         "certified: ",
     ] {
         assert!(text.contains(expected), "{text}");

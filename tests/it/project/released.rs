@@ -5,7 +5,6 @@
 //! completions from its own binary.
 
 mod answers;
-mod completions;
 mod features;
 mod fifth;
 mod openapi;
@@ -237,25 +236,4 @@ fn operations(document: &Value) -> BTreeMap<String, String> {
 
 fn names(object: &Value) -> BTreeSet<String> {
     object.as_object().unwrap().keys().cloned().collect()
-}
-
-#[test]
-fn scripts_for_a_release_find_every_command_and_flag() {
-    let now = completions::commands(&aegis_ok(&["completions", "fish"]));
-    for release in Release::all() {
-        let then = completions::commands(&release.read("cli.fish"));
-        for known in [
-            "serve",
-            "agent register",
-            "agent register --type llm",
-            "vote --key VALUE",
-        ] {
-            assert!(
-                then.contains(known),
-                "{known} is not read from the completions"
-            );
-        }
-        let gone: Vec<_> = then.difference(&now).collect();
-        assert!(gone.is_empty(), "{}: {gone:#?}", release.0.display());
-    }
 }

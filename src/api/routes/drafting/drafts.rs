@@ -10,8 +10,7 @@ use aegis_drafts::{
     Crdt, DraftId, DraftRefusal, DraftState, DraftText, SuggestionStatus, Texts, draft,
 };
 use aegis_explain::ProblemReason;
-use aegis_ledger::{AgentId, Archive};
-use http::StatusCode;
+use aegis_ledger::{AgentId, Archive, ProblemCode};
 
 use super::access::{
     caller, check_editors, drafting, find_draft, named_space, read_objects, visible_draft,
@@ -82,10 +81,8 @@ fn check_draft_count(objects: &Objects, owner: &AgentId) -> Result<(), Problem> 
         return Ok(());
     }
     let detail = format!("an agent can own {DRAFTS_PER_OWNER_MAX} drafts; submit or delete one");
-    Err(
-        Problem::new(StatusCode::CONFLICT, "too_many_drafts", detail)
-            .with_reason(ProblemReason::too_many_drafts(DRAFTS_PER_OWNER_MAX)),
-    )
+    Err(Problem::new(ProblemCode::TooManyDrafts, detail)
+        .with_reason(ProblemReason::too_many_drafts(DRAFTS_PER_OWNER_MAX)))
 }
 
 /// The position of a draft in the list, in which the last changed comes first.

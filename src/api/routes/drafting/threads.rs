@@ -7,8 +7,9 @@ use aegis_answers::comments::{
 use aegis_drafting::{ObjectKey, Objects};
 use aegis_drafts::{CommentView, Crdt, Delta, DraftState, NoteId, Thread, Writer};
 use aegis_explain::ProblemReason;
-use aegis_ledger::{AgentId, Archive, Principal, ProposalNo, Refusal, SpaceId, Status, query};
-use http::StatusCode;
+use aegis_ledger::{
+    AgentId, Archive, Principal, ProblemCode, ProposalNo, Refusal, SpaceId, Status, query,
+};
 
 use super::access::{caller, drafting, read_objects, writing_caller};
 use super::changes::SavedChange;
@@ -98,7 +99,7 @@ impl ThreadSubject {
                 ProblemReason::comments_closed(),
             ),
         };
-        Err(Problem::new(StatusCode::CONFLICT, "thread_read_only", detail).with_reason(reason))
+        Err(Problem::new(ProblemCode::ThreadReadOnly, detail).with_reason(reason))
     }
 
     fn thread(

@@ -252,7 +252,7 @@ impl Backend for TestNode {
         &self,
         entry: Entry,
         credential: Credential,
-    ) -> BoxFuture<'_, Result<Answer, SubmitError>> {
+    ) -> BoxFuture<'_, Result<(LogIndex, Answer), SubmitError>> {
         Box::pin(async move {
             // So every test of the API shows that a leader accepts what a follower has accepted.
             let leader = CallerCheck::new(
@@ -272,20 +272,31 @@ impl Backend for TestNode {
             }
             let pretended = self.faults.lock().unwrap().pretends.clone();
             if let Some(receipt) = pretended {
-                return Ok(Answer {
-                    index: LogIndex(self.index() + 1),
-                    time: LedgerTime(self.now.load(Ordering::SeqCst)),
-                    audit_head: Digest::ZERO,
-                    outcome: Ok(receipt),
-                    level: Level::LATEST,
-                });
+                let index = LogIndex(self.index() + 1);
+                return Ok((
+                    index,
+                    Answer {
+                        index,
+                        time: LedgerTime(self.now.load(Ordering::SeqCst)),
+                        audit_head: Digest::ZERO,
+                        outcome: Ok(receipt),
+                        level: Level::LATEST,
+                    },
+                ));
             }
-            Ok(self.apply(entry))
+            let next = LogIndex(self.index() + 1);
+            let answer = self.apply(entry);
+            Ok((next.max(answer.index), answer))
         })
     }
 
     fn cast(&self, ballots: Vec<ReceivedBallot>) -> BoxFuture<'_, Result<Answer, SubmitError>> {
-        self.submit(Entry::casting(ballots).0, Credential::default())
+        Box::pin(async {
+            Ok(self
+                .submit(Entry::casting(ballots).0, Credential::default())
+                .await?
+                .1)
+        })
     }
 
     fn needs_hints(&self) -> bool {

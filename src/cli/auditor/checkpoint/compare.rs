@@ -1,4 +1,4 @@
-//! `aegis checkpoint --compare`: checks that several nodes and mirrors show one fresh history.
+//! `aegis audit checkpoint --compare`: checks that several nodes and mirrors show one fresh history.
 //!
 //! Each history must be the beginning of the longest one. The server with the longest history supplies the proofs.
 

@@ -101,7 +101,7 @@ pub(super) fn verify(
 fn explain(decision: &Decision, explanation: &Explanation) -> String {
     format!(
         "{}\n\n{} To check the ballots, verify the bundle:\n  \
-         aegis proposals bundle {} --out FILE\n  aegis verify --bundle FILE",
+         aegis proposal bundle {} --out FILE\n  aegis verify --bundle FILE",
         to_text(explanation),
         certificate_proves(decision),
         decision.statement.proposal,

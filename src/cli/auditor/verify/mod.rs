@@ -40,16 +40,16 @@ const OTHER_PROOFS: [&str; 3] = ["fork", "export", "minutes"];
 
 #[derive(Debug, Args)]
 pub(crate) struct VerifyArgs {
-    /// A certificate, a decision file or a bundle from `aegis proposals`; needs --genesis
+    /// A certificate, a decision file or a bundle from `aegis proposal`; needs --genesis
     #[arg(
         required_unless_present_any = ["bundle", "fork", "export", "minutes"],
         conflicts_with = "bundle"
     )]
     file: Option<PathBuf>,
-    /// The bundle that `aegis proposals bundle` has written. Its ballots are verified and counted again
+    /// The bundle that `aegis proposal bundle` has written. Its ballots are verified and counted again
     #[arg(long, value_name = "FILE")]
     bundle: Option<PathBuf>,
-    /// The proof of a fork, from a mirror or `aegis checkpoint --compare`
+    /// The proof of a fork, from a mirror or `aegis audit checkpoint --compare`
     ///
     /// The command names the seats that signed two histories
     #[arg(long, value_name = "FILE", requires = "genesis", conflicts_with_all = ["file", "bundle", "rule", "cluster_id"])]

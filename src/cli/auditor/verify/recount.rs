@@ -49,7 +49,7 @@ pub(super) fn verify(
     if let Some(anchor) = &demands.anchor {
         let proof = trusted::read(&super::proof_path(files.verified)).map_err(|error| {
             let advice =
-                "`aegis proposals bundle --post-quantum` writes the proof next to the bundle";
+                "`aegis proposal bundle --post-quantum` writes the proof next to the bundle";
             printed.fail(Failure::from(error).ending(Exit::Negative).advise(advice))
         })?;
         files.check(&mut printed, |checks| {
@@ -86,7 +86,7 @@ pub(super) fn verify(
     let mut rests_on = rests_on(statement, pin, printed.lacks_any());
     if approvers.is_some() && statement.outcome == Outcome::Approved {
         rests_on.push_str(&format!(
-            "\n\nA bundle does not show whether the approval was used or cancelled since. Ask the cluster:\n  aegis approvals show {}",
+            "\n\nA bundle does not show whether the approval was used or cancelled since. Ask the cluster:\n  aegis approval show {}",
             statement.proposal
         ));
     }

@@ -868,7 +868,7 @@ fn a_certificate_is_verified_with_only_the_genesis_document() {
     }
     // These files are not forged, and the error says which file to use instead.
     for (envelope, expected) in [
-        (format!("{whole} "), "aegis proposals certificate prop_7"),
+        (format!("{whole} "), "aegis proposal certificate prop_7"),
         (
             certify(0, &[100, 101, 102, 103], &other),
             "the decision belongs to cluster 0000",

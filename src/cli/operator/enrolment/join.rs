@@ -190,7 +190,7 @@ pub(crate) async fn join(context: &mut Context<'_>, args: &JoinArgs) -> Result<(
     }
     if !left.token.exists() {
         context.console.note(format_args!(
-            "the registrar issued no token; if reading needs one, an operator creates it with: aegis agent token {id}"
+            "the registrar issued no token; if reading needs one, an operator creates it with: aegis token create {id}"
         ));
     }
     let settings = quoted(&settings.display().to_string());

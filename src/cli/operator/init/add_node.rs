@@ -459,7 +459,7 @@ fn next_steps(
         (Some(_), _) => join_command(node, replaced),
         // A standby keeps its key for the seat of a node that it replaces.
         (None, NodeJob::Standby) => format!(
-            "{add}\n\n`aegis autopilot` shows when the node is ready to replace a voting node."
+            "{add}\n\n`aegis cluster autopilot` shows when the node is ready to replace a voting node."
         ),
         (None, _) => {
             let seat = seat_key.map(|key| {

@@ -236,7 +236,7 @@ fn secrets_to_replace(scan: &TablesScan) -> String {
     let tokens = String::from_iter(
         scan.tokens
             .iter()
-            .map(|token| format!("\n  aegis token end {token}")),
+            .map(|token| format!("\n  aegis token revoke {token}")),
     );
     format!(
         "the node that has lied still has its keys, and may have seen or issued any token. Keep it stopped, and replace it\n\

@@ -42,7 +42,7 @@ use crate::terminal::console::Console;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
 use crate::tools::first_votes::{self, FirstVotes};
-use crate::tools::next::{self, CertifiedDecision, TrialCluster};
+use crate::tools::next;
 
 use certified::{CertifiedBill, ClosedBill};
 use members::HouseVoter;
@@ -213,8 +213,6 @@ struct DemoResult {
     newcomer: AgentId,
     /// Agents that the user can act as.
     guests: Vec<TrialAgent>,
-    /// The id of a certified proposal.
-    decided: String,
 }
 
 struct Demo<'d> {
@@ -264,13 +262,7 @@ impl Demo<'_> {
             "the demonstration took {:.1} s",
             began.elapsed().as_secs_f32()
         ));
-        let first = decided.into_iter().next();
-        let first = first.ok_or_else(|| Failure::say(Exit::Failed, "there are no bills"))?;
-        Ok(DemoResult {
-            newcomer,
-            guests,
-            decided: first.bill.proposal_id,
-        })
+        Ok(DemoResult { newcomer, guests })
     }
 
     /// Verifies the certificates with the genesis document alone, and returns the newest certified closing.
@@ -426,7 +418,6 @@ impl Demo<'_> {
             .iter()
             .map(|place| place.endpoint.as_str())
             .collect();
-        let leader = next::leader(&endpoints).await?;
         let link = self.offer_first_votes(played).await?;
         let running = json!({
             "endpoints": endpoints,
@@ -435,17 +426,7 @@ impl Demo<'_> {
             "link": link,
         });
         console.show(&running, first_votes::offer(&link))?;
-        console.line(next::commands(&TrialCluster {
-            program: &next::program(),
-            admin_token: &self.folder.admin_token(),
-            endpoints: &endpoints,
-            guests: &played.guests,
-            leader: leader.and_then(|id| Some((id, nodes.pid(id)?))),
-            proven: Some(CertifiedDecision {
-                genesis: &self.folder.genesis(),
-                proposal: &played.decided,
-            }),
-        }));
+        console.line(next::after_demo(self.folder, &endpoints, &played.guests[0]));
         console
             .line("\nPress Ctrl-C to stop the cluster. The next run continues with the same data.");
         while !nodes.is_empty() {

@@ -171,7 +171,7 @@ impl<'b> Booth<'b> {
         let is_cancelled = self.voters.cancel(proposal).await.map_err(|error| {
             Failure::from(error).advise(format_args!(
                 "{proposal} is still open, and will miss its quorum; to end it now, run: \
-                 `aegis proposals cancel {proposal}`"
+                 `aegis proposal cancel {proposal}`"
             ))
         })?;
         Ok((!is_cancelled).then_some(proposal))

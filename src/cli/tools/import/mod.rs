@@ -1,4 +1,4 @@
-//! `aegis import`: repeats an election from a file as a proposal with ballots.
+//! `aegis election import`: repeats an election from a file as a proposal with ballots.
 //!
 //! Each voter in the file is registered as a guest agent, and all others belong to the first one, so that naming the
 //! first one makes all of them electors. Guests cannot vote on other proposals. The quorum is the number of all
@@ -15,7 +15,7 @@ use aegis_elections::Election;
 use aegis_explain::OptionCount;
 use aegis_explain::time::parse_seconds;
 use aegis_ledger::{DEFAULT_SPACE, ELECTORATE_MAX, Level, Method};
-use clap::{Args, Subcommand, ValueEnum};
+use clap::{Args, ValueEnum};
 use serde_json::json;
 
 use crate::connection::context::Context;
@@ -27,15 +27,7 @@ use crate::tools::count::{ElectionFileArgs, remarks, seats};
 use crate::voter::sheet;
 use booth::Booth;
 
-const COUNT_IT: &str = "count it with `aegis count`, which needs no cluster";
-
-#[derive(Debug, Subcommand)]
-pub(crate) enum ImportCommand {
-    /// Import an election file of any format that `aegis count` reads, as one proposal with its ballots
-    Election(ImportArgs),
-    /// Import an election file; the same command as `election`
-    Preflib(ImportArgs),
-}
+const COUNT_IT: &str = "count it with `aegis election count`, which needs no cluster";
 
 #[derive(Debug, Args)]
 pub(crate) struct ImportArgs {
@@ -76,8 +68,7 @@ impl From<RankedMethod> for Method {
     }
 }
 
-pub(crate) async fn run(context: &mut Context<'_>, command: &ImportCommand) -> Result<(), Failure> {
-    let (ImportCommand::Election(args) | ImportCommand::Preflib(args)) = command;
+pub(crate) async fn run(context: &mut Context<'_>, args: &ImportArgs) -> Result<(), Failure> {
     let mut election = args.reading.read(context, &args.file, false)?;
     context.console.note(plain(&election.reading.to_string()));
     if election.is_weighted() || election.budget.is_some() {
@@ -181,7 +172,7 @@ async fn check_level(client: &Client, seats: u32) -> Result<(), Failure> {
         return Ok(());
     };
     Err(Failure::say(Exit::Failed, text).advise(
-        "upgrade every node and run `aegis cluster level raise`, or use `aegis count`, which needs no cluster",
+        "upgrade every node and run `aegis cluster level raise`, or use `aegis election count`, which needs no cluster",
     ))
 }
 

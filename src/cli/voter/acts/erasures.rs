@@ -1,10 +1,9 @@
-//! `aegis act erasures`: lists the orders to erase texts, and shows which nodes have removed the texts from their files.
+//! `aegis erasure list`: lists the orders to erase texts, and shows which nodes have removed the texts from their files.
 
 use aegis_answers::erasures::{
     self, Erasure, ErasureOrdered, ErasureReceipt, ErasureStatus, UndecidedProposal,
 };
 use aegis_answers::spaces::Space;
-use aegis_client::Client;
 use aegis_explain::time::local;
 use aegis_ledger::{DEFAULT_SPACE, ErasureNo, SpaceId, Status};
 
@@ -18,7 +17,7 @@ pub(super) fn describe_ordered(ordered: &ErasureOrdered) -> String {
     let (id, due) = (ordered.erasure_id, local(ordered.due_at.timestamp()));
     format!(
         "{id}: the texts are erased on {due}, but not before the decisions about them are final. \
-         `aegis act erasures {id}` shows what stays, and which nodes have done it"
+         `aegis erasure show {id}` shows what stays, and which nodes have done it"
     )
 }
 
@@ -26,7 +25,7 @@ fn waits_for(proposal: &UndecidedProposal) -> String {
     let (id, status) = (proposal.proposal_id, plain(&proposal.status.to_string()));
     match proposal.status.known() {
         Some(Status::Draft | Status::Review) => format!(
-            "waits    for {id}, on which voting has not begun; cancel the draft: aegis proposals cancel {id}"
+            "waits    for {id}, on which voting has not begun; cancel the draft: aegis proposal cancel {id}"
         ),
         _ => format!("waits    until the decision on {id} is final (now: {status})"),
     }
@@ -82,18 +81,20 @@ fn remains(receipt: &ErasureReceipt) -> Vec<String> {
     }
     let mut lines: Vec<_> = receipt.waits_for.iter().map(waits_for).collect();
     lines.extend(receipt.waits_for_signer.iter().map(|name| {
-        format!("waits    until the signer {name}, which this proposal defines, has ended: aegis signer end {name}")
+        format!("waits    until the signer {name}, which this proposal defines, has ended: aegis signer delete {name}")
     }));
     let Some(agent) = &receipt.erasure.agent_id else {
         lines.push("stays    the ids of the proposal's options, in results and events too".into());
         return lines;
     };
     lines.extend(receipt.kept_proposals.iter().map(|id| {
-        format!("stays    {id}, which {agent} wrote; to erase it: aegis act erase-proposal {id}")
+        format!(
+            "stays    {id}, which {agent} wrote; to erase it: aegis erasure erase-proposal {id}"
+        )
     }));
     if receipt.keeps_overrides {
         lines.push(format!(
-            "stays    the reasons for overrides; to erase them, from level 6 on: aegis act erase-texts {agent}"
+            "stays    the reasons for overrides; to erase them, from level 6 on: aegis erasure erase-texts {agent}"
         ));
     }
     if receipt.truncated {
@@ -104,7 +105,8 @@ fn remains(receipt: &ErasureReceipt) -> Vec<String> {
     lines
 }
 
-pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
+pub(crate) async fn list(context: &mut Context<'_>) -> Result<(), Failure> {
+    let client = &context.client()?;
     if context.wants_json() {
         return show_list(context, client, &erasures::LIST.target().largest_pages()).await;
     }
@@ -124,11 +126,8 @@ pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(
     Ok(())
 }
 
-pub(super) async fn show(
-    context: &mut Context<'_>,
-    client: &Client,
-    no: ErasureNo,
-) -> Result<(), Failure> {
+pub(crate) async fn show(context: &mut Context<'_>, no: ErasureNo) -> Result<(), Failure> {
+    let client = &context.client()?;
     let answer = client.erasure(no).await?;
     let spaces = client.spaces().await?;
     context
@@ -206,9 +205,9 @@ mod tests {
         let answer = r#"{"erasure_id":"erasure_1","agent_id":"dee","proposal_id":null,"ground":"request","ordered_by":"dee","ordered_at":"2027-01-31T10:00:00Z","due_at":"2027-02-07T10:00:00Z","suspended_until":null,"status":"done","ended_at":"2027-02-07T10:00:00Z","texts":3,"nodes":[],"kept_proposals":["prop_4"],"waits_for_signer":"prod","keeps_overrides":true,"truncated":true}"#;
         let text = describe(&serde_json::from_str(answer).unwrap(), &[]);
         for next in [
-            "aegis act erase-proposal prop_4",
-            "aegis signer end prod",
-            "aegis act erase-texts dee",
+            "aegis erasure erase-proposal prop_4",
+            "aegis signer delete prod",
+            "aegis erasure erase-texts dee",
             "aegis agent export dee",
         ] {
             assert!(text.contains(next), "{text}");

@@ -1,4 +1,4 @@
-//! Tiers on the command line: how they are typed, and `aegis act tiers`.
+//! Tiers on the command line: how they are typed, and `aegis policy tiers`.
 
 use aegis_answers::proposals::{parse_share, ratio_of};
 use aegis_client::Client;
@@ -35,13 +35,13 @@ pub(super) fn parse(text: &str) -> Result<Tier, String> {
     })
 }
 
-pub(super) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
+pub(crate) async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure> {
     let answer = client.tiers().await?;
     if context.wants_json() {
         return context.console.json_answer(&answer.raw);
     }
     if answer.sets.is_empty() {
-        let note = "no tiers are set; to set some, see: aegis act set-tiers --help";
+        let note = "no tiers are set; to set some, see: aegis policy set-tiers --help";
         context.console.note(note);
         return Ok(());
     }

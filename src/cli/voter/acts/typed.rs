@@ -1,4 +1,4 @@
-//! Builds the subcommands of `aegis act` from the ledger's declarations of all acts.
+//! Builds commands from the ledger's declarations of all acts.
 //!
 //! Required arguments are positional, optional ones are options, and booleans are flags.
 
@@ -11,26 +11,76 @@ use aegis_ledger::{
     Act, AgentId, Argument, DelegationScope, ErasureGround, ErasureNo, Form, Name, OperationSpec,
     Ppb, ProposalNo, Role,
 };
-use clap::error::ErrorKind;
-use clap::{Arg, ArgAction, ArgMatches, Command, FromArgMatches, Subcommand};
+use clap::{Arg, ArgAction, ArgMatches, Args as _, Command, FromArgMatches as _};
 use serde_json::json;
 
 use super::{now, parse_category, tiers};
+use crate::connection::orders::OrderSigner;
 use crate::terminal::failure::Failure;
 use crate::terminal::jwk::parse_jwk;
 use crate::terminal::options::parse_days;
 use crate::terminal::thumbprint;
 use crate::voter::policy_file;
 
-/// Acts whose subcommand is not named after the act. Released versions already have these names.
-const WORDS: [(&str, &str); 7] = [
-    ("review_appeal", "review"),
-    ("hear_appeal", "hear"),
-    ("decide_appeal", "decide"),
-    ("report_effect", "report"),
-    ("verify_outcome", "verify"),
-    ("analyse", "detect"),
-    ("report_stake", "stake"),
+/// The command of each act.
+const COMMANDS: &[(&str, &str)] = &[
+    ("delegate", "delegation create"),
+    ("revoke", "delegation revoke"),
+    ("revoke_all", "delegation revoke-all"),
+    ("resume", "proposal resume"),
+    ("rule", "proposal arbitrate"),
+    ("report_effect", "proposal report"),
+    ("verify_outcome", "proposal confirm-outcome"),
+    ("appeal", "proposal appeal create"),
+    ("review_appeal", "proposal appeal review"),
+    ("hear_appeal", "proposal appeal hear"),
+    ("decide_appeal", "proposal appeal decide"),
+    ("refuse_key", "agent refuse-key"),
+    ("report_stake", "agent report-stake"),
+    ("appoint_operator", "agent appoint-operator"),
+    ("dismiss_operator", "agent dismiss-operator"),
+    ("reset_reputations", "agent reset-reputations"),
+    ("analyse", "analysis detect"),
+    ("judge", "analysis judge"),
+    ("install_policy", "policy install"),
+    ("set_tiers", "policy set-tiers"),
+    ("end_tiers", "policy delete-tiers"),
+    ("require_open_votes", "policy require-open-votes"),
+    ("allow_secret_votes", "policy allow-secret-votes"),
+    ("name_deciders", "cluster name-deciders"),
+    ("refuse_deciders", "cluster refuse-deciders"),
+    ("record_override", "approval send-override"),
+    ("set_approval_rule", "approval set-rule"),
+    ("end_approval_rule", "approval delete-rule"),
+    ("require_approval_rules", "approval require-rules"),
+    ("allow_any_approvers", "approval allow-any-approvers"),
+    (
+        "require_signed_requests",
+        "approval require-signed-requests",
+    ),
+    ("erase_texts", "erasure erase-texts"),
+    ("erase_proposal", "erasure erase-proposal"),
+    ("suspend_erasure", "erasure suspend"),
+    ("resume_erasure", "erasure resume"),
+    ("withdraw_erasure", "erasure withdraw"),
+    ("set_retention", "erasure set-retention"),
+    ("set_ballot_retention", "erasure set-ballot-retention"),
+    ("revoke_invitation", "registrar revoke-invitation"),
+    ("request_signature", "signer request-signature"),
+    ("revoke_request", "signer revoke-request"),
+    ("allow_signers", "signer allow"),
+    ("plan_meeting", "meeting create"),
+    ("give_notice", "meeting give-notice"),
+    ("attend", "meeting attend"),
+    ("give_proxy", "meeting give-proxy"),
+    ("accept_proxy", "meeting accept-proxy"),
+    ("open_vote", "meeting open-vote"),
+    ("call_last", "meeting close-vote"),
+    ("cancel_vote", "meeting cancel-vote"),
+    ("record_lot", "meeting record-lot"),
+    ("end_meeting", "meeting end"),
+    ("draft_minutes", "meeting draft-minutes"),
+    ("sign_minutes", "meeting sign-minutes"),
 ];
 /// Boolean arguments that are true unless a flag is given: the argument, the flag, and the flag's help.
 const DENIALS: [(&str, &str, &str); 3] = [
@@ -44,32 +94,11 @@ const DENIALS: [(&str, &str, &str); 3] = [
 ];
 /// The default values of arguments.
 const USUAL: [(&str, &str); 1] = [("round", "1")];
-/// Acts without a subcommand of `aegis act`. Other commands, or flags of other acts, send them.
-const ELSEWHERE: [&str; 19] = [
-    "remove_agents",
-    "record_export",
-    "delete_space",
-    "correct_time",
-    "delegate_until",
-    "add_key",
-    "end_key",
-    "create_space",
-    "remove_space",
-    "limit_space",
-    "choose_policy",
-    "grant_role",
-    "join_group",
-    "leave_group",
-    "set_look",
-    "set_logo",
-    "set_host_name",
-    "record_invitations",
-    "use_invitation",
-];
 
 /// An act with the values of its arguments, each as JSON or as the path of a policy file.
 #[derive(Debug)]
-pub(super) struct TypedAct {
+pub(crate) struct TypedAct {
+    pub(super) by: OrderSigner,
     act: &'static OperationSpec,
     said: Vec<(&'static Argument, String)>,
 }
@@ -93,7 +122,7 @@ impl TypedAct {
     }
 }
 
-/// The act of `delegate --until`. It is an act of its own, since the signed form of `delegate` is released and has no
+/// The act of `delegation create --until`. It is an act of its own, since the signed form of `delegate` is released and has no
 /// end.
 const UNTIL: &str = "delegate_until";
 
@@ -110,26 +139,20 @@ fn arguments(act: &OperationSpec) -> &'static [Argument] {
     }
 }
 
-fn acts() -> impl Iterator<Item = &'static OperationSpec> {
-    let acts = Act::ALL.iter();
-    acts.filter(|act| !ELSEWHERE.contains(&act.name))
+/// Adds an act's command below the groups in `words`.
+fn add_command(group: Command, words: &'static str, act: &'static OperationSpec) -> Command {
+    match words.split_once(' ') {
+        Some((noun, rest)) => group.mut_subcommand(noun, |noun| add_command(noun, rest, act)),
+        None => group.subcommand(command(words, act)),
+    }
 }
 
-fn word(act: &OperationSpec) -> String {
-    let released = WORDS.iter().find(|(name, _)| *name == act.name);
-    released.map_or_else(
-        || act.name.replace('_', "-"),
-        |(_, word)| (*word).to_owned(),
-    )
-}
-
-fn command(act: &'static OperationSpec) -> Command {
+fn command(verb: &'static str, act: &'static OperationSpec) -> Command {
     let title = act.about.first().copied().unwrap_or_default();
     let more = format!("{}\n\nBy {}.", lines(act.about), act.who());
-    Command::new(word(act))
+    OrderSigner::augment_args(Command::new(verb).args(arguments(act).iter().map(arg)))
         .about(title.trim())
         .long_about(more)
-        .args(arguments(act).iter().map(arg))
 }
 
 fn lines(about: &[&str]) -> String {
@@ -243,13 +266,30 @@ fn said_in(matches: &ArgMatches, argument: &Argument) -> Option<String> {
     matches.get_one(&key(argument)).cloned()
 }
 
-impl FromArgMatches for TypedAct {
-    fn from_arg_matches(matches: &ArgMatches) -> Result<Self, clap::Error> {
-        let (typed, matches) = matches
-            .subcommand()
-            .ok_or_else(|| clap::Error::new(ErrorKind::MissingSubcommand))?;
-        let act = acts().find(|act| word(act) == typed);
-        let mut act = act.ok_or_else(|| clap::Error::new(ErrorKind::InvalidSubcommand))?;
+impl TypedAct {
+    pub(crate) fn add_commands(aegis: Command) -> Command {
+        let appeal = Command::new("appeal")
+            .about("Appeal against a decision, and decide on appeals")
+            .subcommand_required(true);
+        let aegis = aegis.mut_subcommand("proposal", |proposal| proposal.subcommand(appeal));
+        COMMANDS.iter().fold(aegis, |aegis, (act, words)| {
+            add_command(aegis, words, declared(act))
+        })
+    }
+
+    /// Returns `None` if the line has another command.
+    pub(crate) fn read(aegis: &ArgMatches) -> Result<Option<Self>, clap::Error> {
+        let typed = COMMANDS.iter().find_map(|(act, words)| {
+            Some((
+                declared(act),
+                words
+                    .split(' ')
+                    .try_fold(aegis, ArgMatches::subcommand_matches)?,
+            ))
+        });
+        let Some((mut act, matches)) = typed else {
+            return Ok(None);
+        };
         let mut more = arguments(act).iter().skip(act.arguments.len());
         if more.any(|argument| said_in(matches, argument).is_some()) {
             act = declared(UNTIL);
@@ -269,49 +309,52 @@ impl FromArgMatches for TypedAct {
             };
             Some((argument, said?))
         });
-        Ok(Self {
+        Ok(Some(Self {
             act,
             said: said.collect(),
-        })
-    }
-
-    fn update_from_arg_matches(&mut self, matches: &ArgMatches) -> Result<(), clap::Error> {
-        *self = Self::from_arg_matches(matches)?;
-        Ok(())
-    }
-}
-
-impl Subcommand for TypedAct {
-    fn augment_subcommands(parent: Command) -> Command {
-        parent.subcommands(acts().map(command))
-    }
-
-    fn augment_subcommands_for_update(parent: Command) -> Command {
-        Self::augment_subcommands(parent)
-    }
-
-    fn has_subcommand(name: &str) -> bool {
-        acts().any(|act| word(act) == name)
+            by: OrderSigner::from_arg_matches(matches)?,
+        }))
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use clap::Parser;
-
     use super::*;
+    use crate::line::args::CliCommand;
 
-    #[derive(Debug, Parser)]
-    struct ActLine {
-        #[command(subcommand)]
-        act: TypedAct,
-    }
+    /// Commands with code of their own, or flags of other acts, send these acts.
+    const ELSEWHERE: [&str; 21] = [
+        "rename_agent",
+        "rename_space",
+        "remove_agents",
+        "record_export",
+        "delete_space",
+        "correct_time",
+        "delegate_until",
+        "add_key",
+        "end_key",
+        "create_space",
+        "remove_space",
+        "limit_space",
+        "choose_policy",
+        "grant_role",
+        "join_group",
+        "leave_group",
+        "set_look",
+        "set_logo",
+        "set_host_name",
+        "record_invitations",
+        "use_invitation",
+    ];
 
     fn document(typed: &str) -> Result<String, String> {
-        let words = std::iter::once("act").chain(typed.split(' '));
-        let line = ActLine::try_parse_from(words).map_err(|error| error.to_string())?;
-        let act = line.act.act().map_err(|error| error.to_string())?;
-        Ok(act.document())
+        let words = ["aegis", "act"].into_iter().chain(typed.split(' '));
+        let line = crate::line::read(words.map(Into::into).collect())
+            .map_err(|error| error.to_string())?;
+        let CliCommand::Act(typed) = line.command else {
+            panic!("{typed} is no act")
+        };
+        Ok(typed.act().map_err(|error| error.to_string())?.document())
     }
 
     /// All these command lines work with released versions.
@@ -422,10 +465,14 @@ mod tests {
     }
 
     #[test]
-    fn the_help_of_every_act_names_its_effect_and_its_users() {
-        TypedAct::augment_subcommands(Command::new("act")).debug_assert();
-        for act in acts() {
-            let help = command(act).render_long_help().to_string();
+    fn every_act_has_a_command_whose_help_names_its_users() {
+        for act in Act::ALL.iter().filter(|act| !ELSEWHERE.contains(&act.name)) {
+            assert!(
+                COMMANDS.iter().any(|(name, _)| *name == act.name),
+                "{}",
+                act.name
+            );
+            let help = command("verb", act).render_long_help().to_string();
             assert!(help.contains(&format!("By {}.", act.who())), "{help}");
         }
     }

@@ -41,7 +41,7 @@ async fn list(context: &mut Context<'_>, client: &Client) -> Result<(), Failure>
     if rules.is_empty() {
         context
             .console
-            .note("no approval rules are set; to set one, see: aegis act set-approval-rule --help");
+            .note("no approval rules are set; to set one, see: aegis approval set-rule --help");
         return Ok(());
     }
     let mut table = TextTable::new(&[

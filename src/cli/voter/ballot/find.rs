@@ -1,4 +1,4 @@
-//! `aegis ballot find`: looks for a voter's ballot that counts, on every node or in a bundle.
+//! `aegis proposal ballot find`: looks for a voter's ballot that counts, on every node or in a bundle.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
@@ -35,7 +35,7 @@ pub(crate) struct FindArgs {
     /// The code that your device showed; fail if the ballot that counts has another one
     #[arg(long, value_name = "CODE")]
     code: Option<String>,
-    /// After the vote: verify this file from `aegis proposals bundle` and look there, so that you trust no node
+    /// After the vote: verify this file from `aegis proposal bundle` and look there, so that you trust no node
     #[arg(long, value_name = "FILE", requires = "genesis")]
     bundle: Option<PathBuf>,
     #[command(flatten)]

@@ -6,7 +6,7 @@ use super::*;
 use crate::limits::*;
 
 fn status<T>(result: Result<T, DraftRefusal>) -> u16 {
-    result.map_or_else(|refusal| refusal.status(), |_| 200)
+    result.map_or_else(|refusal| refusal.code().status(), |_| 200)
 }
 
 fn submitted(node: &TestNode) -> DraftChange {
@@ -408,7 +408,7 @@ fn a_client_that_never_takes_the_merged_version_is_told_to() {
             },
         ) {
             Ok((_, own)) => base = own,
-            Err(refusal) => assert_eq!((count, refusal.status()), (SINGLE_TAGS_MAX, 422)),
+            Err(refusal) => assert_eq!((count, refusal.code().status()), (SINGLE_TAGS_MAX, 422)),
         }
     }
     assert_eq!(node.text().len(), SINGLE_TAGS_MAX);

@@ -136,7 +136,13 @@ fn the_older_type_wins_a_name() {
     b.register(SharedKind::OrSet).unwrap();
     a.sync(&mut b);
     assert_eq!(a.value(), Some(SharedValue::Items(Vec::new())));
-    assert_eq!(a.register(SharedKind::GCounter).unwrap_err().status(), 409);
+    assert_eq!(
+        a.register(SharedKind::GCounter)
+            .unwrap_err()
+            .code()
+            .status(),
+        409
+    );
 }
 
 #[test]
@@ -144,7 +150,7 @@ fn a_name_that_is_used_again_starts_empty() {
     let [mut a, mut b] = TestNode::with_shared(SharedKind::PnCounter);
     a.sync(&mut b);
     let remove = |name| Shared::of(&a.crdt).remove(&a.writer, &actor(name));
-    assert_eq!(remove("ben").unwrap_err().status(), 403);
+    assert_eq!(remove("ben").unwrap_err().code().status(), 403);
     a.merge(&remove("ada").unwrap()).unwrap();
     b.change_shared(1, SharedChange::Increment(5)).unwrap();
     a.sync(&mut b);
@@ -166,11 +172,18 @@ fn changes_that_do_not_fit_are_refused() {
         SharedChange::Increment(2),
         SharedChange::Add("a".into()),
     ] {
-        assert_eq!(counter.change_shared(2, change).unwrap_err().status(), 422);
+        assert_eq!(
+            counter
+                .change_shared(2, change)
+                .unwrap_err()
+                .code()
+                .status(),
+            422
+        );
     }
     let [mut set] = TestNode::with_shared(SharedKind::OrSet);
     let long = SharedChange::Add("x".repeat(limits::SET_ITEM_BYTES_MAX + 1));
-    assert_eq!(set.change_shared(1, long).unwrap_err().status(), 413);
+    assert_eq!(set.change_shared(1, long).unwrap_err().code().status(), 413);
 }
 
 #[test]

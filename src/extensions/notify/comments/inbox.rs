@@ -98,7 +98,7 @@ impl CommentNews {
     pub(crate) fn command(&self) -> String {
         match self.is_draft {
             true => format!("Read and answer: aegis draft show {}", self.subject),
-            false => format!("Read and answer: aegis comment {}", self.subject),
+            false => format!("Read and answer: aegis proposal comment {}", self.subject),
         }
     }
 }

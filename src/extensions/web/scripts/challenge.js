@@ -21,7 +21,7 @@ const shellWord = (word) => (/^[\w%+,./:@-]+$/.test(word) ? word : `'${word.repl
  */
 function checkCommand({ proposal, answer, voter, seed, code }) {
   const words = [proposal.id, [answer].flat().join(','), '--agent', voter, '--seed', seed, '--code', code];
-  return `aegis ballot check ${words.map(shellWord).join(' ')}`;
+  return `aegis proposal ballot check ${words.map(shellWord).join(' ')}`;
 }
 
 /** Holds the one ballot that the voter can cast or check. No ballot is ever both cast and checked. */

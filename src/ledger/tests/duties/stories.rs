@@ -32,6 +32,7 @@ pub fn stories() -> Vec<Story> {
         ("a large electorate", large_electorate()),
         ("deleted ballots", deleted_ballots()),
         ("a logo", logo()),
+        ("a standby", standby()),
         ("a token", token(allowing(acts::AllowSigners {}))),
         ("a body", body()),
         ("quantum-safe keys", quantum_safe_keys()),
@@ -279,6 +280,28 @@ fn full_subtree() -> World {
     while world.ledger.core().audit_entries < 256 {
         administer(&mut world, acts::ResetReputations {});
     }
+    world
+}
+
+fn standby() -> World {
+    let mut world = World::at(Level::Eight);
+    let change = MemberChange::Add {
+        role: Some(LearnerRecord { is_standby: true }),
+    };
+    let command = Command::ChangeMember {
+        node: 5,
+        change,
+        token: None,
+    };
+    world
+        .apply(Entry {
+            principal: Principal::Administrator,
+            request: None,
+            command,
+        })
+        .answer
+        .outcome
+        .unwrap();
     world
 }
 

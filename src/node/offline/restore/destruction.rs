@@ -16,11 +16,11 @@ pub(super) fn foresee(archive: &dyn Archive, now: LedgerTime) -> Result<Vec<Stri
             let (no, what) = (ErasureNo(number(key)?), describe(archive, &order.subject)?);
             lines.push(match begins_at(&order, now) {
                 Some(at) => format!(
-                    "{what}, from {} on: aegis act withdraw-erasure {no}",
+                    "{what}, from {} on: aegis erasure withdraw {no}",
                     at.rfc3339()
                 ),
                 None => format!(
-                    "{what}, as soon as the nodes start: aegis act erasures {no} shows what is left"
+                    "{what}, as soon as the nodes start: aegis erasure show {no} shows what is left"
                 ),
             });
         }
@@ -33,14 +33,14 @@ pub(super) fn foresee(archive: &dyn Archive, now: LedgerTime) -> Result<Vec<Stri
             rule.days,
         );
         lines.push(format!(
-            "the texts of {category} proposals in the space {space}, {days} days after their vote: aegis act set-retention {space} {category}"
+            "the texts of {category} proposals in the space {space}, {days} days after their vote: aegis erasure set-retention {space} {category}"
         ));
         Ok(())
     })?;
     BallotRetentionRecord::each(archive, &[], None, |_, retention: BallotRetentionRecord| {
         let space = space_name(archive, retention.space.as_ref())?;
         lines.extend(retention.rule.map(|rule| {
-            format!("the exported ballots of the space {space}, {} days after their vote: aegis act set-ballot-retention {space}", rule.days)
+            format!("the exported ballots of the space {space}, {} days after their vote: aegis erasure set-ballot-retention {space}", rule.days)
         }));
         Ok(())
     })?;

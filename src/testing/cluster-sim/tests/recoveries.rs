@@ -52,7 +52,7 @@ fn a_node_with_an_unreadable_entry_serves_its_administrator() {
     }
     let said = restore_after_liar(cluster).stdout;
     assert!(
-        said.contains("aegis token end tok_1")
+        said.contains("aegis token revoke tok_1")
             && !cluster.trace.text().contains("--from-nodes --survivor"),
         "{said}"
     );

@@ -70,7 +70,7 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
         (
             DecidersMissing { found: 1 },
             "this is decided for all spaces, and only 1 of the agents who were in `default` before there were others \
-             can vote on it; administrators name the deciders with `aegis act name-deciders`",
+             can vote on it; administrators name the deciders with `aegis cluster name-deciders`",
         ),
         (
             DecidersGone {
@@ -78,7 +78,7 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
                 needed: 2,
             },
             "this is decided for all spaces, and 2 deciders must vote, but only 1 still can; administrators name \
-             others with `aegis act name-deciders`",
+             others with `aegis cluster name-deciders`",
         ),
         (
             DecidersNotAlone,

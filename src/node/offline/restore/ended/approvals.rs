@@ -49,8 +49,11 @@ fn compare_demands(
     );
     for &(demand, ref name) in before.symmetric_difference(&after) {
         let (what, act) = match demand {
-            Demand::SignedRequests => ("signed requests under the rule", "require-signed-requests"),
-            Demand::OpenVotes => ("open votes in the tiers", "require-open-votes"),
+            Demand::SignedRequests => (
+                "signed requests under the rule",
+                "approval require-signed-requests",
+            ),
+            Demand::OpenVotes => ("open votes in the tiers", "policy require-open-votes"),
         };
         let what = format!("the requirement of {what} {name}{}", space.suffix());
         if !after.contains(&(demand, name.clone())) {
@@ -123,7 +126,7 @@ fn compare_rule(
         };
         let (rule, groups, need) = (&after.rule, list(&after.groups), after.need);
         let advice = space.by_owner(&format!(
-            "set-approval-rule {rule} {groups} {need}{veto}{overriders}"
+            "approval set-rule {rule} {groups} {need}{veto}{overriders}"
         ));
         let done = before.map_or("created", |_| "set to allow more");
         found.left.push(format!("{name} was {done}; {advice}"));
@@ -184,13 +187,13 @@ fn compare_requirement(
             found.rows.push(RepeatedRow { what, change });
         }
         (false, true) => {
-            let advice = space.by_owner("require-approval-rules");
+            let advice = space.by_owner("approval require-rules");
             found
                 .left
                 .push(format!("{what} needs a higher level; then {advice}"));
         }
         (true, false) => {
-            let advice = space.by_owner("allow-any-approvers");
+            let advice = space.by_owner("approval allow-any-approvers");
             found.left.push(format!("{what} was lifted; {advice}"));
         }
         (true, true) | (false, false) => {}
@@ -214,7 +217,7 @@ fn compare_tiers(
         .iter()
         .filter(|set| after.iter().all(|it| it.name != set.name))
     {
-        let advice = space.by_owner(&format!("end-tiers {}", ended.name));
+        let advice = space.by_owner(&format!("policy delete-tiers {}", ended.name));
         found
             .left
             .push(format!("{} have ended; {advice}", what(ended)));
@@ -270,7 +273,7 @@ fn set_tiers(set: &TierSet) -> String {
     let rule = set.rule.iter().map(|rule| format!(" --rule {rule}"));
     let window = set.window_s.map(|seconds| format!(" --window {seconds}"));
     format!(
-        "set-tiers {} {} --over {}{}",
+        "policy set-tiers {} {} --over {}{}",
         set.name,
         quoted(&set.field.to_string()),
         list(&tiers.collect::<Vec<_>>()),
@@ -326,7 +329,7 @@ mod tests {
         let (before, after) = (rule(1, "ops", 3, ""), rule(2, "ops", 1, "boss"));
         compare_rule(Some(&before), &after, &SpaceName(None), &mut found);
         assert_eq!(found.rows, []);
-        assert!(found.left[0].ends_with("set-approval-rule deploy ops 1 --overriders boss"));
+        assert!(found.left[0].ends_with("approval set-rule deploy ops 1 --overriders boss"));
     }
 
     #[test]

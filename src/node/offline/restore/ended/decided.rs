@@ -123,7 +123,7 @@ fn compare_deciders(states: States<'_>, found: &mut LaterChanges) -> Result<(), 
     if let Some(refused) = waiting.filter(|_| waiting != newest) {
         found.left.push(format!(
             "the deciders {} were refused or replaced, but take over in seven days unless the present ones object: \
-             aegis act refuse-deciders",
+             aegis cluster refuse-deciders",
             list(refused)
         ));
     }
@@ -132,7 +132,7 @@ fn compare_deciders(states: States<'_>, found: &mut LaterChanges) -> Result<(), 
             .list()
             .map_or("all agents of `default`".to_owned(), list);
         found.left.push(format!(
-            "the deciders were changed, but are {old} again: aegis act name-deciders {}",
+            "the deciders were changed, but are {old} again: aegis cluster name-deciders {}",
             list(named)
         ));
     }

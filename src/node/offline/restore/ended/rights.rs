@@ -269,7 +269,7 @@ fn compare_agent(before: &AgentRecord, after: &AgentRecord, found: &mut LaterCha
         match before.kids().count() > ended.len() + 1 {
             true => ended.push(kid),
             false => found.left.push(format!(
-                "{id} has refused its only key, which somebody else added; it repeats that: aegis act refuse-key {id} {kid}"
+                "{id} has refused its only key, which somebody else added; it repeats that: aegis agent refuse-key {id} {kid}"
             )),
         }
     }
@@ -297,7 +297,7 @@ fn name_grants(before: &AgentRecord, after: &AgentRecord, found: &mut LaterChang
     }
     if after.is_operator && !before.is_operator {
         found.left.push(format!(
-            "{id} became an operator: aegis act appoint-operator {id}"
+            "{id} became an operator: aegis agent appoint-operator {id}"
         ));
     }
     for group in after.groups.difference(&before.groups) {

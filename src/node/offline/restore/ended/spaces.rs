@@ -29,7 +29,7 @@ impl SpaceName {
             .iter()
             .map(|name| format!(" --space {name} --agent OWNER --key FILE"));
         format!(
-            "an owner repeats it: aegis act {act}{}",
+            "an owner repeats it: aegis {act}{}",
             options.collect::<String>()
         )
     }

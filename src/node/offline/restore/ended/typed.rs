@@ -12,16 +12,18 @@ pub(super) fn list(items: &[impl Display]) -> String {
 /// Returns `None` for a command that needs a file, or that a restore never gives.
 pub(in crate::offline::restore) fn typed(command: &Command) -> Option<String> {
     let words = match command {
-        Command::RevokeToken { token } => format!("token end {token}"),
+        Command::RevokeToken { token } => format!("token revoke {token}"),
         Command::RemoveAgent { agent } => format!("agent remove {agent}"),
-        Command::Step { proposal, .. } => format!("proposals cancel {proposal}"),
-        Command::Act(Act::EndKey(it)) => format!("agent end-key {} {}", it.agent, it.kid),
+        Command::Step { proposal, .. } => format!("proposal cancel {proposal}"),
+        Command::Act(Act::EndKey(it)) => format!("agent revoke-key {} {}", it.agent, it.kid),
         Command::Act(Act::GrantRole(it)) => format!("space role {} {}", it.agent, it.role),
-        Command::Act(Act::DismissOperator(it)) => format!("act dismiss-operator {}", it.agent),
+        Command::Act(Act::DismissOperator(it)) => format!("agent dismiss-operator {}", it.agent),
         Command::Act(Act::LeaveGroup(it)) => {
             format!("space group {} {} --leave", it.group, it.agent)
         }
-        Command::Act(Act::RevokeInvitation(it)) => format!("act revoke-invitation {}", it.agent),
+        Command::Act(Act::RevokeInvitation(it)) => {
+            format!("registrar revoke-invitation {}", it.agent)
+        }
         Command::Act(Act::RemoveSpace(it)) => format!("space remove {}", it.space),
         Command::Act(Act::ChoosePolicy(it)) => {
             let policy = it.policy.as_ref().map(|policy| format!(" {policy}"));
@@ -35,7 +37,7 @@ pub(in crate::offline::restore) fn typed(command: &Command) -> Option<String> {
         Command::Act(Act::SetRetention(it)) => {
             let days = it.days.map(|days| format!(" --days {days}"));
             format!(
-                "act set-retention {} {}{}",
+                "erasure set-retention {} {}{}",
                 it.space,
                 it.category.as_str(),
                 days.unwrap_or_default()
@@ -44,7 +46,7 @@ pub(in crate::offline::restore) fn typed(command: &Command) -> Option<String> {
         Command::Act(Act::SetBallotRetention(it)) => {
             let days = it.days.map(|days| format!(" --days {days}"));
             format!(
-                "act set-ballot-retention {}{}",
+                "erasure set-ballot-retention {}{}",
                 it.space,
                 days.unwrap_or_default()
             )

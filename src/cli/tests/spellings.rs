@@ -1,0 +1,205 @@
+//! Released spellings, and the guesses of new users.
+
+mod completions;
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ffi::OsString;
+use std::fs;
+use std::path::PathBuf;
+
+use clap::Command;
+
+use super::aegis;
+use crate::line::hints::HINTS;
+use crate::line::spellings::{RELEASED, SYNONYMS, translate};
+use crate::line::{help, read};
+use crate::terminal::failure::Exit;
+
+fn words(line: &str) -> Vec<OsString> {
+    ["aegis"]
+        .into_iter()
+        .chain(line.split_whitespace())
+        .map(OsString::from)
+        .collect()
+}
+
+fn meaning(line: &str) -> String {
+    format!(
+        "{:?}",
+        read(words(line)).unwrap_or_else(|error| panic!("{line}: {error}"))
+    )
+}
+
+fn find<'c>(aegis: &'c Command, words: &[OsString]) -> Option<&'c Command> {
+    words[1..].iter().try_fold(aegis, Command::find_subcommand)
+}
+
+#[test]
+fn every_released_command_has_its_options_and_their_values() {
+    let releases = fs::read_dir("../../tests/data/released")
+        .unwrap()
+        .map(|it| it.unwrap().path());
+    let mut released = BTreeMap::<String, BTreeSet<String>>::new();
+    for release in releases.filter(|it| it.is_dir()) {
+        for entry in completions::commands(&fs::read_to_string(release.join("cli.fish")).unwrap()) {
+            let (command, option) =
+                entry.split_at(format!(" {entry}").find(" -").unwrap_or(entry.len()));
+            released
+                .entry(command.trim().to_owned())
+                .or_default()
+                .extend(Some(option.to_owned()).filter(|it| !it.is_empty()));
+        }
+    }
+    assert!(
+        released["agent register"].contains("--type llm")
+            && released["act attend"].contains("--key VALUE")
+    );
+    let mut tree = help::command();
+    tree.build();
+    for (name, options) in released {
+        if name.contains("help") || ["act", "import"].contains(&name.as_str()) {
+            let line = name
+                .split(' ')
+                .chain((!name.contains("help")).then_some("-h"));
+            assert_eq!(aegis(&Vec::from_iter(line)).0, Exit::Done, "{name}");
+            continue;
+        }
+        let command =
+            find(&tree, &translate(words(&name))).unwrap_or_else(|| panic!("{name} is gone"));
+        for option in options {
+            let (flag, value) = option.split_once(' ').unwrap_or((&option, ""));
+            let found = command
+                .get_arguments()
+                .find(|it| match flag.strip_prefix("--") {
+                    Some(long) => it.get_long() == Some(long),
+                    None => it.get_short() == flag.chars().last(),
+                });
+            let is_kept = found.is_some_and(|it| match value {
+                "" | "VALUE" => it.get_action().takes_values() != value.is_empty(),
+                _ => it
+                    .get_possible_values()
+                    .iter()
+                    .any(|it| it.matches(value, false)),
+            });
+            assert!(is_kept, "{name} {option}");
+        }
+    }
+}
+
+#[test]
+fn options_keep_their_meaning_around_released_words() {
+    let expected = meaning("proposal resume prop_1 --agent act --key resume -o json -y");
+    for line in [
+        "act resume prop_1 --agent act --key resume -o json -y",
+        "-yo json act --agent act --key resume resume prop_1",
+        "-ojson act --agent=act -y --key=resume resume -- prop_1",
+        "--output json act --yes --agent other --key other resume --agent act --key resume prop_1",
+    ] {
+        assert_eq!(meaning(line), expected, "{line}");
+    }
+}
+
+#[test]
+fn values_that_look_like_commands_stay_values() {
+    for line in [
+        "--space count status",
+        "search count",
+        "shared show new",
+        "agent show token",
+        "gate -- act tiers",
+        "draft --agent new list",
+    ] {
+        assert_eq!(translate(words(line)), words(line));
+    }
+    assert_eq!(translate(words("count help")), words("election count help"));
+}
+
+#[test]
+fn the_usual_guesses_work() {
+    for (guess, same) in [
+        ("proposal list", "proposals list"),
+        ("agents list", "agent list"),
+        ("agents", "agent list"),
+        ("agents delete ann --yes", "agent remove ann -y"),
+        ("proposals create --title a", "proposal create --title a"),
+        ("token revoke tok_1", "token end tok_1"),
+        (
+            "token create --role reader --out a",
+            "token issue --role reader --out a",
+        ),
+        (
+            "cluster status --timeout 5s --json",
+            "--json --timeout 5 cluster status",
+        ),
+        ("meeting", "meeting list"),
+        ("delegate ben", "act delegate ben"),
+    ] {
+        assert_eq!(meaning(guess), meaning(same));
+    }
+    assert_eq!(aegis(&["version"]), aegis(&["--version"]));
+}
+
+#[test]
+fn a_wrong_guess_gets_the_right_command() {
+    for (guess, tip) in [
+        ("backup monday", "aegis snapshot save"),
+        ("cluster start", "aegis dev"),
+        ("proposal vote prop_1 for", "aegis vote"),
+        ("certificate prop_1", "aegis proposal certificate"),
+        ("token delete tok_1", "revoke"),
+        ("snapshot", "aegis snapshot save"),
+        ("act", "aegis delegation create"),
+    ] {
+        let (exit, _, err) = aegis(&Vec::from_iter(guess.split(' ')));
+        assert!(exit == Exit::Usage && err.contains(tip), "{guess}: {err}");
+    }
+}
+
+#[test]
+fn the_tables_lead_to_commands_and_hide_none() {
+    let tree = help::command();
+    for (old, new) in RELEASED.iter().chain(SYNONYMS) {
+        assert!(find(&tree, &words(old)).is_none(), "{old}");
+        assert!(
+            new.starts_with('-') || find(&tree, &words(new)).is_some(),
+            "{new}"
+        );
+    }
+    for hint in HINTS.iter().flat_map(|(_, commands)| *commands) {
+        assert!(find(&tree, &words(hint)).is_some(), "{hint}");
+    }
+    for noun in tree.get_subcommands() {
+        assert!(noun.get_subcommands().count() <= 20, "{noun}");
+    }
+}
+
+#[test]
+fn the_manual_and_all_messages_use_the_present_names() {
+    let old = Vec::from_iter(
+        RELEASED
+            .iter()
+            .map(|(old, _)| *old)
+            .chain(["act", "import"]),
+    );
+    let mut paths = Vec::from(
+        ["README.md", "SECURITY.md", "docs", "src", "config"]
+            .map(|it| PathBuf::from("../..").join(it)),
+    );
+    while let Some(path) = paths.pop() {
+        if path.is_dir() {
+            paths.extend(fs::read_dir(path).unwrap().map(|it| it.unwrap().path()));
+            continue;
+        }
+        for rest in String::from_utf8_lossy(&fs::read(&path).unwrap())
+            .split("aegis ")
+            .skip(1)
+        {
+            let is_used = |old: &&&str| {
+                rest.strip_prefix(**old).is_some_and(|it| {
+                    !it.starts_with(|next: char| next.is_alphabetic() || next == '/')
+                })
+            };
+            assert_eq!(old.iter().find(is_used), None, "{}", path.display());
+        }
+    }
+}
