@@ -530,6 +530,21 @@ impl Config {
         })
     }
 
+    /// Checks the names and types of the variables for a file that does not exist yet.
+    pub fn check_environment(path: &Path) -> Result<(), ConfigError> {
+        let required = format!(
+            "node = {{id = 1, name = 'a'}}\ncluster.admin_token_sha256 = '{}'",
+            Digest::ZERO
+        );
+        let variables = environment()?;
+        let read =
+            Layers::parse(&required).and_then(|layers| layers.overlay(variables)?.read::<Self>());
+        read.map(drop).map_err(|fault| ConfigError::Keys {
+            path: path.to_owned(),
+            faults: vec![fault],
+        })
+    }
+
     /// The path that was given to [`Config::load`].
     #[must_use]
     pub fn file(&self) -> Option<&Path> {

@@ -322,6 +322,10 @@ impl ClusterFolder {
     ) -> FolderResult<(Self, Digest)> {
         let folder = Self(dir.to_owned());
         let cluster_id = in_new_folder(dir, || {
+            secret::create_public(
+                &dir.join(".gitignore"),
+                b"# This folder has private keys.\n*\n",
+            )?;
             let roots = folder.make_roots(name, administrators, nodes)?;
             for node in nodes {
                 roots.make(

@@ -23,7 +23,7 @@ use crate::observe::logs::{self, LineFormat, Logs};
 use crate::observe::targets;
 use crate::observe::traces::Traces;
 
-/// Called once, when a node answers `/readyz` with 200. The function must not block.
+/// Called once, when a node listens, with or without a quorum. The function must not block.
 pub type ReadyCallback = Box<dyn FnOnce() + Send>;
 
 /// Runs a node in this process until it fails, or until SIGINT or SIGTERM. Further signals do not interrupt its shutdown.

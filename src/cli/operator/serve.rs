@@ -5,14 +5,17 @@ use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::time::Duration;
 
+use aegis_config::Config;
 use aegis_files::secret;
 use aegis_node::folder::NodeFolder;
 use clap::{Args, Parser};
 use futures::future::OptionFuture;
+use sd_notify::NotifyState;
 
 use crate::connection::context::{Context, Global};
 use crate::connection::node_files::load_config;
-use crate::terminal::failure::Failure;
+use crate::terminal::console::note_for_operator;
+use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::runtime::block_on;
 use crate::terminal::stop::StopSignals;
 
@@ -66,6 +69,7 @@ impl ServeLine {
 
 /// Returns false if the process is asked to stop first.
 async fn wait_for_files(context: &mut Context<'_>, args: &ServeArgs) -> Result<bool, Failure> {
+    Config::check_environment(&args.config).map_err(|error| Failure::new(Exit::Negative, error))?;
     let mut signals = StopSignals::new()?;
     let probes = OptionFuture::from(args.wait_listen.map(aegis_node::answer_probes))
         .await
@@ -76,6 +80,7 @@ async fn wait_for_files(context: &mut Context<'_>, args: &ServeArgs) -> Result<b
         args.config.display()
     );
     context.console.note(waits);
+    tell_systemd();
     let arrival = async {
         let unreadable = || Failure::context(format!("cannot read {}", args.config.display()));
         while !args.config.try_exists().map_err(unreadable())? {
@@ -90,10 +95,19 @@ async fn wait_for_files(context: &mut Context<'_>, args: &ServeArgs) -> Result<b
     }
 }
 
+/// Ends `systemctl start`. This does nothing unless systemd runs the node.
+fn tell_systemd() {
+    if let Err(error) = sd_notify::notify(&[NotifyState::Ready]) {
+        note_for_operator(format!(
+            "cannot tell systemd that the node has started: {error}"
+        ));
+    }
+}
+
 pub(crate) fn run(context: &mut Context<'_>, args: &ServeArgs) -> Result<(), Failure> {
-    if let Some(incarnation) = args.abandon
+    if args.wait
         && let Some(old) = NodeFolder::at(secret::parent(&args.config))
-            .abandon(incarnation)
+            .abandon(args.abandon)
             .map_err(Failure::failed)?
     {
         context
@@ -103,12 +117,11 @@ pub(crate) fn run(context: &mut Context<'_>, args: &ServeArgs) -> Result<(), Fai
     if args.wait && !args.config.exists() && !block_on(wait_for_files(context, args))? {
         return Ok(());
     }
-    aegis_node::serve(
-        load_config(&args.config)?,
-        aegis_fronts::routes,
-        Box::new(|| {}),
-    )
-    .map_err(Failure::failed)
+    let config = load_config(&args.config).map_err(|failure| match args.config.try_exists() {
+        Ok(false) => failure.advise("`aegis init` creates the files of nodes, and `aegis dev` runs a test cluster without any"),
+        _ => failure,
+    })?;
+    aegis_node::serve(config, aegis_fronts::routes, Box::new(tell_systemd)).map_err(Failure::failed)
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! `aegis dev`: runs a test cluster in one process, with its data in a temporary folder. It has one voting node, and
 //! four validators that certify its decisions.
 
-use std::net::TcpListener;
+use std::net::{IpAddr, SocketAddr, TcpListener};
 use std::sync::mpsc;
 use std::time::Duration;
 
@@ -10,6 +10,7 @@ use aegis_files::secret;
 use aegis_ledger::acts::{AllowSecretVotes, AllowSigners};
 use aegis_node::folder::{ClusterFolder, NodePlan, NodeSeating, Ports};
 use clap::Args;
+use clap::builder::{PossibleValuesParser, TypedValueParser as _};
 use rustix::process::{Signal, getpid, kill_process};
 use serde_json::json;
 use tokio_util::sync::CancellationToken;
@@ -30,7 +31,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Args)]
 pub(crate) struct DevArgs {
-    /// The port of the API; the port for events is 3 above it
+    /// The port of the API; that for events is 3 above it, and that of the link for voting 7
     #[arg(
         long,
         value_name = "PORT",
@@ -38,6 +39,10 @@ pub(crate) struct DevArgs {
         conflicts_with = "free_ports"
     )]
     port: u16,
+    /// With 0.0.0.0, other machines reach the cluster without TLS, as the host of a container must
+    #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1",
+        value_parser = PossibleValuesParser::new(["127.0.0.1", "0.0.0.0"]).try_map(|it| it.parse::<IpAddr>()))]
+    listen: IpAddr,
     /// Use any free ports
     #[arg(long)]
     free_ports: bool,
@@ -63,7 +68,7 @@ pub(crate) fn run(context: &mut Context<'_>, args: DevArgs) -> Result<(), Failur
 
     let nodes = std::slice::from_ref(&node);
     let (folder, _) = ClusterFolder::create(temporary.path(), "dev", 1, nodes)?;
-    serve(context, &folder, &node, args.agents)?;
+    serve(context, &folder, &node, &args)?;
     temporary
         .close()
         .map_err(Failure::context("cannot remove the temporary folder"))
@@ -74,9 +79,14 @@ fn serve(
     context: &mut Context<'_>,
     folder: &ClusterFolder,
     node: &NodePlan,
-    agents: u8,
+    args: &DevArgs,
 ) -> Result<(), Failure> {
-    let config = load_config(&folder.node_config(node.id))?;
+    let mut config = load_config(&folder.node_config(node.id))?;
+    if !args.listen.is_loopback() {
+        config.api.listen.set_ip(args.listen);
+        config.api.events_listen.set_ip(args.listen);
+        config.api.plain_http = true;
+    }
     let (ready, serving) = mpsc::channel();
     let stop = CancellationToken::new();
     std::thread::scope(|scope| {
@@ -89,11 +99,12 @@ fn serve(
         });
         // An error means that the node ended before it was ready.
         let introduced = match serving.recv() {
-            Ok(()) => introduce(context, folder, node, agents, |guests, linked| {
+            Ok(()) => introduce(context, folder, node, args, |guests, linked| {
                 scope.spawn(|| {
                     block_on(offer_first_votes(
                         folder,
                         node,
+                        args.listen,
                         guests,
                         linked,
                         stop.clone().cancelled_owned(),
@@ -121,11 +132,11 @@ fn introduce(
     context: &mut Context<'_>,
     folder: &ClusterFolder,
     node: &NodePlan,
-    agents: u8,
+    args: &DevArgs,
     offer: impl FnOnce(Vec<TrialAgent>, Linked),
 ) -> Result<(), Failure> {
     let endpoint = node.endpoint();
-    let guests = block_on(set_up(folder, &endpoint, agents))?;
+    let guests = block_on(set_up(folder, &endpoint, args.agents))?;
     let events = format!("ws://{}/consensus", node.events_address());
     if context.wants_json() {
         let agents: Vec<_> = guests
@@ -160,6 +171,9 @@ fn introduce(
          and its secret votes are not secret from you.\n\
          `aegis init --committee` creates a cluster in which each node has its own seat.",
     );
+    if !args.listen.is_loopback() {
+        console.line("\nIn a container, `docker exec -it NAME bash` opens the terminal for the commands below.");
+    }
     console.line(next::after_dev(folder, &endpoint, &guests[0]));
     console.line("Ctrl-C stops it and removes everything.");
     Ok(())
@@ -198,6 +212,7 @@ async fn set_up(
 async fn offer_first_votes(
     folder: &ClusterFolder,
     node: &NodePlan,
+    listen: IpAddr,
     guests: Vec<TrialAgent>,
     linked: Linked,
     stop: impl Future<Output = ()> + Send + 'static,
@@ -211,7 +226,7 @@ async fn offer_first_votes(
             client,
             folder,
             &endpoint,
-            node.ports.api,
+            SocketAddr::new(listen, node.ports.api),
             &newcomer,
             &guests,
         )

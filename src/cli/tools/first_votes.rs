@@ -1,6 +1,7 @@
 //! Open votes with which a newcomer can begin in a browser, within the first minute.
 
 use std::collections::BTreeSet;
+use std::net::SocketAddr;
 
 use aegis_answers::proposals::ProposalQuery;
 use aegis_client::{CheckedBallotForm, Client, Signer, VoterInput};
@@ -31,7 +32,7 @@ impl FirstVotes {
         client: Client,
         folder: &ClusterFolder,
         endpoint: &str,
-        port: u16,
+        api: SocketAddr,
         newcomer: &AgentId,
         guests: &[TrialAgent],
     ) -> Result<Self, Failure> {
@@ -68,8 +69,8 @@ impl FirstVotes {
                 signer.cast(&client, &ballot.form, &input).await?;
             }
         }
-        let port = port.saturating_add(REGISTRAR_PORT_STEP);
-        let registrar = TrialRegistrar::new(client, endpoint, folder, port, newcomer).await?;
+        let listen = SocketAddr::new(api.ip(), api.port().saturating_add(REGISTRAR_PORT_STEP));
+        let registrar = TrialRegistrar::new(client, endpoint, folder, listen, newcomer).await?;
         Ok(Self {
             link: registrar.link(newcomer, "Demo voter").await?,
             registrar,

@@ -1,6 +1,6 @@
 //! The registrar of a trial cluster, with which newcomers join in a browser on this machine.
 
-use std::net::{Ipv4Addr, SocketAddr};
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use aegis_client::Client;
@@ -30,17 +30,19 @@ impl TrialRegistrar {
         client: Client,
         endpoint: &str,
         folder: &ClusterFolder,
-        port: u16,
+        listen: SocketAddr,
         newcomer: &AgentId,
     ) -> Result<Self, Failure> {
-        let at = |port| SocketAddr::from((Ipv4Addr::LOCALHOST, port));
-        let listener = match TcpListener::bind(at(port)).await {
+        let listener = match TcpListener::bind(listen).await {
             Ok(listener) => listener,
-            Err(_) => TcpListener::bind(at(0))
+            Err(_) => TcpListener::bind((listen.ip(), 0))
                 .await
                 .map_err(Failure::context("the registrar cannot listen"))?,
         };
-        let public_url = format!("http://{}", listener.local_addr().map_err(Failure::failed)?);
+        let public_url = format!(
+            "http://127.0.0.1:{}",
+            listener.local_addr().map_err(Failure::failed)?.port()
+        );
         let genesis = client.genesis_bytes().await?;
         let queue = JoinQueue::open(&folder.dir().join("registrar"))?;
         queue.note_address(&public_url)?;

@@ -25,6 +25,8 @@ use crate::api_certificate;
 /// Files arrive in the first folder. It is renamed to the second once they are checked, and they leave that one by one.
 const INCOMING: &str = "incoming";
 const CHECKED: &str = "checked";
+/// The file with the value of `--abandon` at the last start.
+const OBEYED: &str = ".abandon";
 
 pub struct NodeFolder(PathBuf);
 
@@ -159,11 +161,33 @@ impl NodeFolder {
     }
 
     /// If the node belongs to this incarnation, moves its files but the seat's key into a folder, and returns that.
-    pub fn abandon(&self, incarnation: u64) -> Result<Option<PathBuf>> {
+    ///
+    /// An order is obeyed once. So one that stays in a chart's values spares the nodes of a later cluster.
+    pub fn abandon(&self, order: Option<u64>) -> Result<Option<PathBuf>> {
+        let obeyed = self.0.join(OBEYED);
+        let last = obeyed
+            .try_exists()?
+            .then(|| read_number(&obeyed))
+            .transpose()?;
+        if last == order {
+            return Ok(None);
+        }
         let _lock = self.lock()?;
+        let Some(incarnation) = order else {
+            fs::remove_file(obeyed)?;
+            return Ok(None);
+        };
         // The data folder knows the incarnation too, but may be too damaged to open.
         let is_meant = read_number(&self.0.join(INCARNATION))? == incarnation;
-        self.move_aside(&incarnation.to_string(), is_meant, None)
+        let moved = self.move_aside(&incarnation.to_string(), is_meant, None)?;
+        secret::replace_public(
+            &obeyed,
+            format!(
+                "{incarnation}
+"
+            ),
+        )?;
+        Ok(moved)
     }
 
     /// If this is node `id`, moves all its files into a folder, and returns that.

@@ -397,10 +397,10 @@ impl Demo<'_> {
         let (Some(client), Some(place)) = (client, self.places.first()) else {
             return Err(Failure::say(Exit::Failed, "the folder has no nodes"));
         };
-        let port = place.listeners[0].port();
+        let api = ([127, 0, 0, 1], place.listeners[0].port()).into();
         let (newcomer, guests) = (&played.newcomer, &played.guests);
         let opened =
-            FirstVotes::open(client, self.folder, &place.endpoint, port, newcomer, guests).await?;
+            FirstVotes::open(client, self.folder, &place.endpoint, api, newcomer, guests).await?;
         tokio::spawn(opened.registrar.serve(std::future::pending()));
         Ok(opened.link)
     }

@@ -299,7 +299,6 @@ fn standby() -> World {
             request: None,
             command,
         })
-        .answer
         .outcome
         .unwrap();
     world
