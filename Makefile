@@ -8,7 +8,8 @@ MAKEFLAGS += --no-print-directory
 
 # The target directory is outside of the working copy, so that every clone finds the libraries already compiled.
 export CARGO_TARGET_DIR ?= $(or $(XDG_CACHE_HOME),$(HOME)/.cache)/aegis/target
-export PATH := $(PATH):$(HOME)/.cargo/bin
+TOOLS := $(CARGO_TARGET_DIR)/tools
+export PATH := $(PATH):$(HOME)/.cargo/bin:$(TOOLS)/bin
 
 # All builds but the release use these options, so that they share their libraries.
 DEV := --workspace --no-default-features
@@ -22,7 +23,7 @@ RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
 PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples
-SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*/*.sh) tests/data/released/make tests/kubernetes/up tests/kubernetes/run
+SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*/*.sh) tests/data/released/make tests/{containers,kubernetes}/{up,run}
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
 UNCHECKED_SCRIPTS := scripts/dist examples/vote.sh tests/it/operations/guide.sh tests/it/support/own-root.sh
 # Only the command line chooses tests, never the environment.
@@ -75,10 +76,6 @@ upgrade-test: test-deps ## Upgrade a cluster from the version FROM=<commit> unde
 	older=$$(scripts/older-binary "$(FROM)"); AEGIS_OLDER_BINARY=$$older tests/run.py all --crate=aegis \
 	    --names="upgrade:: erasures:: backups::freshness:: enrolment::released_versions"
 
-.PHONY: kubernetes-test
-kubernetes-test: build ## As root, install the Helm chart on a real Kubernetes, and upgrade, damage and restore the cluster
-	state=$$(mktemp -d); tests/kubernetes/up "$$state/run" "$(AEGIS)" tests/kubernetes/run; rm -r "$$state"
-
 ##@ Develop
 .PHONY: build
 build: deps ## Build the binary, mostly without optimisation
@@ -120,7 +117,7 @@ languages: ## Check the catalogues in src/support/language/catalogues
 	@$(MAKE) test CRATE=language
 
 .PHONY: lint
-lint: check lint-scripts chart-check ## Run all linters; changes no file
+lint: check lint-scripts chart-check workflow-check ## Run all linters; changes no file
 
 .PHONY: check
 check: deps ## Check the formatting, and run clippy
@@ -140,7 +137,13 @@ lint-scripts: ## Lint Python, JavaScript and shell scripts, and check their type
 .PHONY: chart-check
 chart-check: ## Lint the Helm chart, and check what it renders
 	@scripts/deps python3-yaml
-	PATH="$$PATH:$$(scripts/helm-folder "$(CARGO_TARGET_DIR)/helm")" /usr/bin/python3 -B tests/kubernetes/chart.py
+	@scripts/tool "$(TOOLS)" helm
+	/usr/bin/python3 -B tests/kubernetes/chart.py
+
+.PHONY: workflow-check
+workflow-check: ## Lint the workflows in .github
+	@scripts/tool "$(TOOLS)" actionlint
+	actionlint .github/workflows/*.yml
 
 .PHONY: docs
 docs: deps ## Check the Rust documentation, with warnings as errors
@@ -195,22 +198,6 @@ replay-trace: deps ## Replay TRACE, a concurrent trace of josephg/editing-traces
 model-check: deps ## Search the states of the committee's protocol for errors; takes long
 	scripts/cargo test --release -p aegis-pbft --lib -- --ignored --nocapture model
 
-##@ Ship
-.PHONY: dist
-dist: dist-binary ## Create the release tarball and the client packages in ./dist
-	scripts/dist "$(SHIPPED)"
-	scripts/dist-clients
-
-.PHONY: dist-binary
-dist-binary: rocksdb ## Build the binary that `make dist` ships; takes twice as long as `make release`
-	@scripts/deps python3-pip npm
-	scripts/dist-binary
-
-.PHONY: test-dist
-test-dist: ## Test the binary that `make dist` has built
-	@[ -x "$(SHIPPED)" ] || { echo 'There is no binary to test. Run `make dist` first.' >&2; exit 1; }
-	AEGIS_TEST_BINARY="$(SHIPPED)" $(MAKE) test CRATE=aegis
-
 ##@ Prepare
 .PHONY: deps
 deps: ## As root, install what a build needs, otherwise print the command
@@ -239,4 +226,6 @@ ports:
 .PHONY: help
 help: ## Show this list
 	@awk 'BEGIN { FS = ":.*## " } /^##@/ { printf "\n%s\n", substr($$0, 5) } \
-	    /^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(firstword $(MAKEFILE_LIST))
+	    /^[a-z-]+:.*## / { printf "  make %-16s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+
+include config/packages/ship.mk

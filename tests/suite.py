@@ -7,7 +7,7 @@ name, or from any `::` in it.
 # `make test` leaves these to `make test-all`. They need root or a browser, or take long.
 REST = """
     aegis::committee:: aegis::extensions:: aegis::operations::
-    project::compose:: project::demo:: project::installer:: project::packages:: project::packaging::
+    project::demo:: project::installer:: project::packages:: project::packaging::
     cluster::partitions:: cluster::backups::a_backup_accepts_a_token_from_systemd cluster::survival::a_power_loss
     simulation::canaries:: simulation::seeds:: results::every_outcome the_script_accepts_every_rendering
 """
@@ -37,7 +37,7 @@ TOOLS = {
         the_script_accepts_every_rendering""",
     "curl": SHELL_EXAMPLES + """
         backups::a_backup_is_recorded_over_http extensions::consent:: extensions::enrolment:: extensions::safe::
-        extensions::seal:: operations::exports:: operations::own_keys:: project::compose::
+        extensions::seal:: operations::exports:: operations::own_keys::
         packaging::the_units_work""",
     "faketime": """
         extensions::board_elections:: extensions::draft_nodes:: extensions::mirrors:: extensions::notify::
@@ -49,7 +49,7 @@ TOOLS = {
     "ip": """
         storage::disk_full:: operations::help:: operations::disasters:: operations::disk:: operations::doctor::
         operations::emergencies:: operations::erasures:: operations::everything:: operations::guide::
-        operations::zones:: project::compose:: project::installer:: packaging::the_units_work""",
+        operations::zones:: project::installer:: packaging::the_units_work""",
     "iptables": "cluster::partitions:: operations::life::",
     "jq": SHELL_EXAMPLES + "released::fifth:: extensions::pipelines:: cluster::pipes::",
     "kill": "aegis::",
@@ -66,7 +66,6 @@ TOOLS = {
         committee::seats:: extensions::board_elections:: extensions::federations:: extensions::models::
         extensions::secret:: extensions::standing:: operations::exports:: simulation::meetings::half_of""",
     "python3-pip": "project::packages::",
-    "python3-yaml": "project::compose::",
     "python_modules": "extensions::tools::",
     "ssh": """extensions::consent:: extensions::seal:: operations::disasters:: operations::life::
         released::fifth::everything""",

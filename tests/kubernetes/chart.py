@@ -4,6 +4,8 @@ import importlib
 import json
 import re
 import subprocess
+import tempfile
+import tomllib
 from pathlib import Path
 from typing import Any
 
@@ -46,7 +48,33 @@ for rule, file in (("alerts", "alerts.yml"), ("mirror-alerts", "mirror_alerts.ym
 dashboards = {name: json.loads(text) for name, text in full["ConfigMap/aegis-dashboards"]["data"].items()}
 assert dashboards == {it.name: json.loads(it.read_text()) for it in CONFIG.glob("grafana/dashboards/*.json")}
 
-known = value_paths(json.loads((CONFIG / "helm/values.schema.json").read_text()))
+for name, item in rendered(*ALL, "--namespace", "vote", "--set", "priorityClassName=high").items():
+    assert item["metadata"]["namespace"] == "vote" and "helm.sh/chart" in item["metadata"]["labels"], name
+    owner = item.get("spec", {}).get("jobTemplate", item)
+    pod = owner.get("spec", {}).get("template", owner)
+    if "containers" in pod.get("spec", {}):
+        assert pod["metadata"]["labels"]["team"] == pod["metadata"]["annotations"]["team"] == "votes", name
+        assert (pod["spec"]["priorityClassName"], pod["spec"]["serviceAccountName"]) == ("high", "votes"), name
+        containers = pod["spec"]["containers"] + pod["spec"].get("initContainers", [])
+        assert all("limits" in it["resources"] for it in containers), name
+
+with tempfile.TemporaryDirectory() as parent:
+    helm("package", "--destination", f"{parent}/charts").check_returncode()
+    Path(parent, "Chart.yaml").write_text(
+        "{apiVersion: v2, name: parent, version: 1.0.0,"
+        " dependencies: [{name: aegis, version: '*', alias: ledger, condition: ledger.enabled}]}")
+    own = "ledger.enabled=true,ledger.image=aegis:1,ledger.fullnameOverride=aegis,global.team=votes"
+    nested = subprocess.check_output(["helm", "template", "shop", parent, "--set", own], text=True)
+    assert list(yaml.safe_load_all(nested)) == list(plain.values())
+
+schema = json.loads((CONFIG / "helm/values.schema.json").read_text())
+example = tomllib.loads((CONFIG / "aegis.example.toml").read_text())
+for section in set(example) - {"node"}:
+    allowed = schema["properties"]["settings"]["properties"][section]["propertyNames"]["enum"]
+    assert set(allowed) == set(example[section]), section
+assert "cache_mb" in helm("template", *ALL, "--set", "settings.storage.cache_mb=64").stderr
+
+known = value_paths(schema)
 releases = list(Path("tests/data/released").glob("*/helm-values.yaml"))
 assert releases
 for values in releases:

@@ -5,7 +5,7 @@ from __future__ import annotations
 
 from datetime import datetime, timedelta, timezone
 from typing import Any, Callable, Mapping
-from zoneinfo import ZoneInfo, ZoneInfoNotFoundError
+from zoneinfo import ZoneInfo, ZoneInfoNotFoundError, available_timezones
 
 MINUTE = timedelta(minutes=1)
 DAY = timedelta(days=1)
@@ -19,7 +19,8 @@ def zone_offsets(name: str, settings: Mapping[str, Any]) -> dict[str, Any]:
     try:
         zone = ZoneInfo(name)
     except (ZoneInfoNotFoundError, OSError) as error:
-        raise ValueError(f"this machine knows no time zone {name!r}; use a name like Europe/Berlin") from error
+        remedy = "use a name like Europe/Berlin" if available_timezones() else "run `pip install tzdata`"
+        raise ValueError(f"this machine knows no time zone {name!r}; {remedy}") from error
 
     def offset_at(time: datetime) -> int:
         return (time.astimezone(zone).utcoffset() or timedelta()) // MINUTE

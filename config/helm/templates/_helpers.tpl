@@ -1,3 +1,7 @@
+{{- define "aegis.name" -}}
+{{ .Values.fullnameOverride | default .Release.Name }}
+{{- end }}
+
 {{- define "aegis.image" -}}
 {{ required "set `image` to an image that you have built from the Dockerfile" .Values.image | quote }}
 {{- end }}
@@ -7,25 +11,57 @@
 {{- end }}
 
 {{- define "aegis.service" -}}
-{{ .Release.Name }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{ include "aegis.name" . }}.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
 {{- define "aegis.domain" -}}
-{{ .Release.Name }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{ include "aegis.name" . }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
 {{/* Takes a list of the root and a component. */}}
-{{- define "aegis.labels" -}}
-{app.kubernetes.io/name: aegis, app.kubernetes.io/instance: {{ (first .).Release.Name | quote }}, app.kubernetes.io/component: {{ last . }}}
+{{- define "aegis.selector" -}}
+{app.kubernetes.io/name: aegis, app.kubernetes.io/instance: {{ include "aegis.name" (first .) | quote }}, app.kubernetes.io/component: {{ last . }}}
+{{- end }}
+
+{{/* Takes a list of the root, a component, the end of the object's name, and optionally further labels. */}}
+{{- define "aegis.metadata" -}}
+{{- $root := first . -}}
+{{- $labels := dict "helm.sh/chart" (printf "aegis-%s" $root.Chart.Version | replace "+" "_")
+  "app.kubernetes.io/version" $root.Chart.AppVersion "app.kubernetes.io/managed-by" $root.Release.Service -}}
+name: {{ include "aegis.name" $root }}{{ with index . 2 }}-{{ . }}{{ end }}
+namespace: {{ quote $root.Release.Namespace }}
+labels: {{ merge (dict) (index (append . dict) 3 | default dict) $labels (include "aegis.selector" (slice . 0 2) | fromYaml) | toJson }}
+{{- end }}
+
+{{/* Takes a list of the root and a component, which is also the name of the pod's container. */}}
+{{- define "aegis.podMetadata" -}}
+labels: {{ merge (include "aegis.selector" . | fromYaml) ((first .).Values.podLabels | default dict) | toJson }}
+annotations: {{ merge (dict "kubectl.kubernetes.io/default-container" (last .)) ((first .).Values.podAnnotations | default dict) | toJson }}
+{{- end }}
+
+{{/* The kubelet can open a volume's files to the group, and Aegis refuses such keys. Takes a list of the root and the resources. */}}
+{{- define "aegis.resetModes" -}}
+initContainers:
+  - name: modes
+    image: {{ include "aegis.image" (first .) }}
+    {{- include "aegis.container" . | nindent 4 }}
+    command: [sh, -c, 'find . -name lost+found -prune -o -type f -user "$(id -u)" -perm /077 -exec chmod go= {} +']
+    resources: {{ toJson (last .) }}
+    volumeMounts: [{name: data, mountPath: /var/lib/aegis}]
 {{- end }}
 
 {{- define "aegis.pod" -}}
+{{- with .Values.serviceAccountName -}}
+serviceAccountName: {{ quote . }}
+{{ end -}}
+{{- with .Values.priorityClassName -}}
+priorityClassName: {{ quote . }}
+{{ end -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
 imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
 nodeSelector: {{ toJson .Values.nodeSelector }}
 tolerations: {{ toJson .Values.tolerations }}
-{{- /* With another policy, each mount would open the keys to the group, and the node would refuse them. */}}
 {{- $fixed := dict "runAsNonRoot" true "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
 securityContext: {{ merge $fixed .Values.podSecurityContext | toJson }}
 {{- end }}
@@ -48,8 +84,7 @@ storageClassName: {{ quote . }}
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
-  name: {{ (first .).Release.Name }}-{{ last . }}
-  labels: {{ include "aegis.labels" . }}
+  {{- include "aegis.metadata" (append . (last .)) | nindent 2 }}
   annotations: {helm.sh/resource-policy: keep}
 spec: {{- include "aegis.claim" (list (first .) (get (first .).Values (last .)).size) | nindent 2 }}
 {{- end }}
@@ -57,7 +92,7 @@ spec: {{- include "aegis.claim" (list (first .) (get (first .).Values (last .)).
 {{/* A client of the nodes names them all, so that it can tell which one is up to date. */}}
 {{- define "aegis.endpoints" -}}
 {{- range $at := until (include "aegis.replicas" . | int) -}}
-{{ if $at }},{{ end }}https://{{ $.Release.Name }}-{{ $at }}.{{ include "aegis.domain" $ }}:8003
+{{ if $at }},{{ end }}https://{{ include "aegis.name" $ }}-{{ $at }}.{{ include "aegis.domain" $ }}:8003
 {{- end }}
 {{- end }}
 
@@ -75,14 +110,14 @@ spec: {{- include "aegis.claim" (list (first .) (get (first .).Values (last .)).
 
 {{- define "aegis.clientVolumes" -}}
 - {name: tmp, emptyDir: {}}
-- {name: trust, configMap: {name: {{ (first .).Release.Name }}-trust}}
-- {name: secret, secret: {secretName: {{ (first .).Release.Name }}-{{ last . }}, defaultMode: 288, optional: {{ eq (last .) "mirror" }}}} # 0440
+- {name: trust, configMap: {name: {{ include "aegis.name" (first .) }}-trust}}
+- {name: secret, secret: {secretName: {{ include "aegis.name" (first .) }}-{{ last . }}, defaultMode: 288, optional: {{ eq (last .) "mirror" }}}} # 0440
 {{- end }}
 
 {{/* The options with which `aegis init` and `aegis restore` reach all pods. */}}
 {{- define "aegis.hosts" -}}
 {{- range until (include "aegis.replicas" . | int) }}
-    --host {{ $.Release.Name }}-{{ . }}.{{ include "aegis.domain" $ }} \
+    --host {{ include "aegis.name" $ }}-{{ . }}.{{ include "aegis.domain" $ }} \
 {{- end }}
     --also-named {{ include "aegis.service" . }} \
     --through 'kubectl exec -i -n {{ .Release.Namespace }} {name} --' --timeout 600

@@ -1,47 +1,55 @@
-{{- $labels := include "aegis.labels" (list . "backup") }}
+{{- define "aegis.backupJob" -}}
+backoffLimit: 3
+# A job that never starts would keep all later ones from running.
+activeDeadlineSeconds: 21600
+template:
+  metadata: {{- include "aegis.podMetadata" (list $ "backup") | nindent 4 }}
+  spec:
+    {{- include "aegis.pod" . | nindent 4 }}
+    restartPolicy: Never
+    containers:
+      - name: backup
+        image: {{ with .Values.backup.image }}{{ quote . }}{{ else }}{{ include "aegis.image" . }}{{ end }}
+        {{- include "aegis.container" . | nindent 8 }}
+        command: [aegis, snapshot, save, --into, /var/lib/aegis]
+        args: {{ toJson .Values.backup.args }}
+        env: {{- include "aegis.clientEnv" . | nindent 10 }}
+        resources: {{ toJson .Values.backup.resources }}
+        volumeMounts:
+          - {name: data, mountPath: /var/lib/aegis}
+          {{- include "aegis.clientMounts" . | nindent 10 }}
+    volumes:
+      - {name: data, persistentVolumeClaim: {claimName: {{ include "aegis.name" . }}-backup}}
+      {{- include "aegis.clientVolumes" (list . "backup") | nindent 6 }}
+{{- end }}
 {{- if .Values.backup.enabled }}
+{{- $job := include "aegis.backupJob" . }}
 {{ include "aegis.volume" (list . "backup") }}
 ---
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  name: {{ .Release.Name }}-backup
-  labels: {{ $labels }}
+  {{- include "aegis.metadata" (list $ "backup" "backup") | nindent 2 }}
 spec:
   schedule: {{ quote .Values.backup.schedule }}
   concurrencyPolicy: Forbid
   jobTemplate:
-    spec:
-      backoffLimit: 3
-      # A job that never starts would keep all later ones from running.
-      activeDeadlineSeconds: 21600
-      template:
-        metadata: {labels: {{ $labels }}}
-        spec:
-          {{- include "aegis.pod" . | nindent 10 }}
-          restartPolicy: Never
-          containers:
-            - name: backup
-              image: {{ with .Values.backup.image }}{{ quote . }}{{ else }}{{ include "aegis.image" . }}{{ end }}
-              {{- include "aegis.container" . | nindent 14 }}
-              command: [aegis, snapshot, save, --into, /var/lib/aegis]
-              args: {{ toJson .Values.backup.args }}
-              env: {{- include "aegis.clientEnv" . | nindent 16 }}
-              resources: {requests: {cpu: 100m, memory: 128Mi}}
-              volumeMounts:
-                - {name: data, mountPath: /var/lib/aegis}
-                {{- include "aegis.clientMounts" . | nindent 16 }}
-          volumes:
-            - {name: data, persistentVolumeClaim: {claimName: {{ .Release.Name }}-backup}}
-            {{- include "aegis.clientVolumes" (list . "backup") | nindent 12 }}
+    spec: {{- $job | nindent 6 }}
+---
+# A backup at once binds the volume, and tries the token. A Job cannot change, so its name follows its content.
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "aegis.metadata" (list $ "backup" (sha256sum $job | trunc 8 | printf "backup-%s")) | nindent 2 }}
+spec: {{- $job | nindent 2 }}
 {{- end }}
 {{- if .Values.backup.browse }}
 ---
 apiVersion: v1
 kind: Pod
 metadata:
-  name: {{ .Release.Name }}-backups
-  labels: {{ $labels }}
+  {{- include "aegis.metadata" (list $ "backup" "backups" .Values.podLabels) | nindent 2 }}
+  annotations: {{ toJson .Values.podAnnotations }}
 spec:
   {{- include "aegis.pod" . | nindent 2 }}
   terminationGracePeriodSeconds: 1
@@ -50,7 +58,7 @@ spec:
       image: {{ include "aegis.image" . }}
       {{- include "aegis.container" . | nindent 6 }}
       command: [sleep, infinity]
-      resources: {requests: {cpu: 10m, memory: 16Mi}}
+      resources: {{ toJson .Values.backup.resources }}
       volumeMounts: [{name: data, mountPath: /var/lib/aegis, readOnly: true}]
-  volumes: [{name: data, persistentVolumeClaim: {claimName: {{ .Release.Name }}-backup}}]
+  volumes: [{name: data, persistentVolumeClaim: {claimName: {{ include "aegis.name" . }}-backup}}]
 {{- end }}

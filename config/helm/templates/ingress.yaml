@@ -1,11 +1,10 @@
 {{- with .Values.ingress }}
 {{- if .host }}
-{{- $name := $.Release.Name }}
+{{- $name := include "aegis.name" $ }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:
-  name: {{ $name }}
-  labels: {{ include "aegis.labels" (list $ "clients") }}
+  {{- include "aegis.metadata" (list $ "clients" "") | nindent 2 }}
   annotations: {{ toJson .annotations }}
 spec:
   {{- with .className }}
@@ -30,13 +29,15 @@ spec:
           - {path: /, pathType: Prefix, backend: {service: {name: {{ $name }}-registrar, port: {name: https}}}}
     {{- end }}
 ---
-# An Ingress cannot deny a path, so those that need no token lead to this Service, which selects no pod.
+# An Ingress cannot deny a path, so those that need no token lead to this Service, at whose port nothing listens.
+# It has endpoints whenever `/` has, since some controllers skip a rule without any.
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ $name }}-hidden
+  {{- include "aegis.metadata" (list $ "hidden" "hidden") | nindent 2 }}
 spec:
-  selector: {{ include "aegis.labels" (list $ "hidden") }}
-  ports: [{name: https, port: 8003}]
+  publishNotReadyAddresses: true
+  selector: {{ include "aegis.selector" (list $ "node") }}
+  ports: [{name: https, port: 8003, targetPort: 9}]
 {{- end }}
 {{- end }}

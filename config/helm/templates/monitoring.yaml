@@ -1,14 +1,13 @@
-{{- $name := .Release.Name }}
+{{- $name := include "aegis.name" . }}
 {{- $cluster := printf "%s/%s" .Release.Namespace $name }}
 {{- if .Values.monitoring.prometheus }}
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
-  name: {{ $name }}
-  labels: {{ toJson .Values.monitoring.labels }}
+  {{- include "aegis.metadata" (list $ "monitoring" "" $.Values.monitoring.labels) | nindent 2 }}
 spec:
   # The headless Service also has the pods that are not ready.
-  selector: {matchLabels: {{ include "aegis.labels" (list . "node") }}}
+  selector: {matchLabels: {{ include "aegis.selector" (list . "node") }}}
   endpoints:
     - port: api
       scheme: https
@@ -25,8 +24,7 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
-  name: {{ $name }}
-  labels: {{ toJson .Values.monitoring.labels }}
+  {{- include "aegis.metadata" (list $ "monitoring" "" $.Values.monitoring.labels) | nindent 2 }}
 spec:
   selector: {matchLabels: {app.kubernetes.io/name: aegis, app.kubernetes.io/instance: {{ quote $name }}}}
   podMetricsEndpoints:
@@ -44,8 +42,7 @@ spec:
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
-  name: {{ $name }}-{{ replace "_" "-" $file }}
-  labels: {{ toJson $.Values.monitoring.labels }}
+  {{- include "aegis.metadata" (list $ "monitoring" (replace "_" "-" $file) $.Values.monitoring.labels) | nindent 2 }}
 spec: {{- $.Files.Get (printf "files/%s.yml" $file) | nindent 2 }}
 {{- end }}
 {{- end }}
@@ -55,7 +52,6 @@ spec: {{- $.Files.Get (printf "files/%s.yml" $file) | nindent 2 }}
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ $name }}-dashboards
-  labels: {grafana_dashboard: "1"}
+  {{- include "aegis.metadata" (list $ "monitoring" "dashboards" (dict "grafana_dashboard" "1")) | nindent 2 }}
 data: {{- (.Files.Glob "files/dashboards/*.json").AsConfig | nindent 2 }}
 {{- end }}

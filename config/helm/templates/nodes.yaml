@@ -1,4 +1,4 @@
-{{- $labels := include "aegis.labels" (list . "node") }}
+{{- $labels := include "aegis.selector" (list . "node") }}
 {{- $abandons := not (kindIs "invalid" .Values.abandon) }}
 {{- $settings := deepCopy .Values.settings }}
 {{- with .Values.ingress.host }}
@@ -11,17 +11,16 @@
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
-  name: {{ .Release.Name }}
-  labels: {{ $labels }}
+  {{- include "aegis.metadata" (list $ "node" "") | nindent 2 }}
 spec:
-  serviceName: {{ .Release.Name }}-nodes
+  serviceName: {{ include "aegis.name" . }}-nodes
   replicas: {{ include "aegis.replicas" . }}
   # No node is ready before it has found the others.
   podManagementPolicy: Parallel
   minReadySeconds: 5
   selector: {matchLabels: {{ $labels }}}
   template:
-    metadata: {labels: {{ $labels }}}
+    metadata: {{- include "aegis.podMetadata" (list $ "node") | nindent 6 }}
     spec:
       {{- include "aegis.pod" . | nindent 6 }}
       terminationGracePeriodSeconds: 45
@@ -36,6 +35,7 @@ spec:
           maxSkew: 1
           whenUnsatisfiable: ScheduleAnyway
           labelSelector: {matchLabels: {{ $labels }}}
+      {{- include "aegis.resetModes" (list . .Values.resources) | nindent 6 }}
       containers:
         - name: node
           image: {{ include "aegis.image" . }}
@@ -85,8 +85,7 @@ spec:
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
-  name: {{ .Release.Name }}
-  labels: {{ $labels }}
+  {{- include "aegis.metadata" (list $ "node" "") | nindent 2 }}
 spec:
   maxUnavailable: 1
   # With a committee, a pod without a seat can be not ready, and still be needed for Raft's quorum.
@@ -96,8 +95,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}-nodes
-  labels: {{ $labels }}
+  {{- include "aegis.metadata" (list $ "node" "nodes") | nindent 2 }}
 spec:
   clusterIP: None
   publishNotReadyAddresses: true
@@ -109,8 +107,7 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ .Release.Name }}
-  labels: {{ include "aegis.labels" (list . "clients") }}
+  {{- include "aegis.metadata" (list $ "clients" "") | nindent 2 }}
   annotations: {{ toJson .Values.service.annotations }}
 spec:
   type: {{ .Values.service.type }}

@@ -12,7 +12,7 @@
 {{- $ports := dict "registrar" 8010 "mirror" 8040 }}
 {{- range $name, $command := $commands }}
 {{- $values := get $.Values $name }}
-{{- $labels := include "aegis.labels" (list $ $name) }}
+{{- $labels := include "aegis.selector" (list $ $name) }}
 {{- if $values.enabled }}
 {{- if $values.size }}
 ---
@@ -22,14 +22,13 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: {{ $.Release.Name }}-{{ $name }}
-  labels: {{ $labels }}
+  {{- include "aegis.metadata" (list $ $name $name) | nindent 2 }}
 spec:
   replicas: 1
   strategy: {type: Recreate}
   selector: {matchLabels: {{ $labels }}}
   template:
-    metadata: {labels: {{ $labels }}}
+    metadata: {{- include "aegis.podMetadata" (list $ $name) | nindent 6 }}
     spec:
       {{- include "aegis.pod" $ | nindent 6 }}
       {{- if $values.mailsMembers }}
@@ -37,8 +36,9 @@ spec:
         podAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
-              labelSelector: {matchLabels: {{ include "aegis.labels" (list $ "registrar") }}}
+              labelSelector: {matchLabels: {{ include "aegis.selector" (list $ "registrar") }}}
       {{- end }}
+      {{- include "aegis.resetModes" (list $ $values.resources) | nindent 6 }}
       containers:
         - name: {{ $name }}
           image: {{ include "aegis.image" $ }}
@@ -46,7 +46,7 @@ spec:
           args: {{ concat $command $values.args | toJson }}
           env: {{- include "aegis.clientEnv" $ | nindent 12 }}
           ports: [{name: metrics, containerPort: 8040}]
-          resources: {requests: {cpu: 50m, memory: 64Mi}}
+          resources: {{ toJson $values.resources }}
           startupProbe: {httpGet: {path: /livez, port: metrics}, periodSeconds: 2, timeoutSeconds: 5, failureThreshold: 300}
           livenessProbe: {httpGet: {path: /livez, port: metrics}, timeoutSeconds: 5, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /readyz, port: metrics}, periodSeconds: 5, timeoutSeconds: 5}
@@ -63,24 +63,24 @@ spec:
             {{- end }}
       volumes:
         {{- if $values.size }}
-        - {name: data, persistentVolumeClaim: {claimName: {{ $.Release.Name }}-{{ $name }}}}
+        - {name: data, persistentVolumeClaim: {claimName: {{ include "aegis.name" $ }}-{{ $name }}}}
         {{- else }}
         - {name: data, emptyDir: {}}
         {{- end }}
         {{- include "aegis.clientVolumes" (list $ $name) | nindent 8 }}
         {{- if eq $name "registrar" }}
-        - {name: tls, secret: {secretName: {{ $.Release.Name }}-registrar-tls, defaultMode: 288}} # 0440
+        - {name: tls, secret: {secretName: {{ include "aegis.name" $ }}-registrar-tls, defaultMode: 288}} # 0440
         {{- end }}
         {{- if $values.mailsMembers }}
-        - {name: registrar, persistentVolumeClaim: {claimName: {{ $.Release.Name }}-registrar}}
+        - {name: registrar, persistentVolumeClaim: {claimName: {{ include "aegis.name" $ }}-registrar}}
         {{- end }}
 {{- with get $ports $name }}
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: {{ $.Release.Name }}-{{ $name }}
-  labels: {{ $labels }}
+  {{- include "aegis.metadata" (list $ $name $name) | nindent 2 }}
+  annotations: {{ $values.serviceAnnotations | default dict | toJson }}
 spec:
   selector: {{ $labels }}
   {{- if eq $name "registrar" }}

@@ -182,7 +182,37 @@ async fn a_seat_key_stays_on_its_machine_during_a_restore() {
     machines.until(&is_ready(&second)).await;
     assert_eq!(
         fs::read_dir(machines.0.path().join("c")).unwrap().count(),
-        3,
-        "only genesis.json, ca.pem and operator are left"
+        4,
+        "only .gitignore, genesis.json, ca.pem and operator are left"
+    );
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn an_order_to_abandon_that_stays_spares_a_new_cluster() {
+    let (machines, host) = (Machines(tempfile::tempdir().unwrap()), host());
+    let is_ready = format!("{CURL} http://{host}:8003/readyz");
+    let mut node = machines.start_waiting(&host, "--abandon 0").await;
+    machines.ok(&format!(
+        "aegis init --nodes 1 --dir c --host {host} {THROUGH}"
+    ));
+    machines.until(&is_ready).await;
+    for option in ["--abandon 0", ""] {
+        node.interrupt().await;
+        (node, _) = Running::start(&mut machines.shell(&format!(
+            "cd {host} && exec aegis serve --wait {option} 2>/dev/null"
+        )));
+        machines.until(&is_ready).await;
+    }
+    node.interrupt().await;
+    let _waiting = machines.start_waiting(&host, "--abandon 0").await;
+    machines.ok(&format!("test -d {host}/abandoned-0"));
+}
+
+#[test]
+fn a_node_checks_its_variables_before_it_waits() {
+    let machines = Machines(tempfile::tempdir().unwrap());
+    machines.refuses(
+        "AEGIS__STORAGE__CACHE_MB=64 timeout 60 aegis serve --wait",
+        "cache_mb",
     );
 }

@@ -1,7 +1,6 @@
 //! The project's own files: its structure, manual, packages, and the promises to released versions.
 
 mod architecture;
-mod compose;
 mod demo;
 mod documentation;
 mod imports;

@@ -1,5 +1,5 @@
 //! The tarball, the container image, the compose file and the units for systemd.
-//! `compose.rs` runs the services.
+//! `make containers-test` runs them on an engine.
 
 use std::collections::BTreeSet;
 use std::process::Command;

@@ -114,14 +114,13 @@ def until_answer(port: int, path: str, text: str) -> None:
 
 def check() -> None:
     cluster = Path("/run/cluster")
-    run("aegis", "init", "--dir", cluster, "--nodes", "1", "--host", "127.0.0.1")
-    run("cp", "-r", f"{cluster}/node-1/.", NODE)
-    run("chown", "-R", "aegis:", NODE)
-    NODE.chmod(0o700)
+    run("systemctl", "start", "aegis.service")
+    run("aegis", "init", "--dir", cluster, "--nodes", "1", "--host", "127.0.0.1",
+        "--through", f"env --chdir {NODE} setpriv --reuid aegis --regid aegis --clear-groups")
     endpoint = "https://127.0.0.1:8003"
     os.environ |= {"AEGIS_ENDPOINT": endpoint, "AEGIS_TOKEN_FILE": f"{cluster}/operator/admin.token"}
-    run("systemctl", "start", "aegis.service")
-    until("the node answers", lambda: subprocess.run(["aegis", "status"], capture_output=True).returncode == 0)
+    run("systemctl", "restart", "aegis.service")
+    run("curl", "--fail", "--silent", "http://127.0.0.1:8003/livez")
 
     secrets = Path("/run/secrets")
     secrets.mkdir()
@@ -162,7 +161,7 @@ def check() -> None:
 
     config = NODE / "node.toml"
     config.write_text(f"{config.read_text()}\n[nonsense]\n")
-    subprocess.run(["systemctl", "restart", "aegis.service"])
+    assert subprocess.run(["systemctl", "restart", "aegis.service"]).returncode != 0
     fails_for_good("aegis.service")
     settings("aegis.service", "[Service]\nExecStart=\nExecStart=/bin/sh -c 'exit 74'\n")
     run("systemctl", "reset-failed", "aegis.service")

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 /// Returns every command with its flags, like `agent register`, `agent register --type VALUE` and `agent register
 /// --type llm`, without the descriptions.
-pub fn commands(completions: &str) -> BTreeSet<String> {
+pub(super) fn commands(completions: &str) -> BTreeSet<String> {
     let lines = completions.split("\ncomplete -c aegis ").skip(1);
     lines.flat_map(|line| entries(&words(line))).collect()
 }
