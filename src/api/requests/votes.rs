@@ -19,7 +19,7 @@ use crate::problem::Problem;
 pub(crate) struct VoteRequest<'a> {
     /// The id of the proposal.
     #[serde(borrow)]
-    #[schema(example = "prop_12345", nullable = false)]
+    #[schema(example = "prop_12345")]
     pub(crate) proposal_id: Option<Cow<'a, str>>,
     /// The choice: `for`, `against` or `abstain` (`approve` and `reject` mean `for` and `against`), or an option.
     /// Depending on the proposal's method, a ballot has one of `vote`, `approvals`, `ranking` and `allocation`.

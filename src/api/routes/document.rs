@@ -37,7 +37,8 @@ use crate::server::route::{BASES, PathBase};
 #[openapi(
     info(
         title = "Aegis",
-        description = "The header `aegis-index` of each answer is the log index that the answer reflects. \
+        description = "Generate clients from `/openapi.json`. \
+            The header `aegis-index` of each answer is the log index that the answer reflects. \
             Each error is a problem document (RFC 9457) with a stable `code`.\n\n\
             Each signed statement is a compact JWS. Its header has `alg` (`EdDSA`), its type as \
             `typ`, and the thumbprint (RFC 7638) of the signer's public key as `kid`. \

@@ -83,16 +83,6 @@ fn document_of(
 ) -> Result<String, Problem> {
     let mut members: BTreeMap<Cow<'_, str>, &RawValue> = parse_json(body)?;
     members.remove("signature");
-    let defaults = request.defaults();
-    for (name, value) in &defaults {
-        if request.signature.is_some() && !members.contains_key(*name) {
-            let detail = format!(
-                "missing field `{name}`; a signed proposal needs `description`, `type` and `content`"
-            );
-            return Err(Problem::new(ProblemCode::InvalidJson, detail));
-        }
-        members.entry((*name).into()).or_insert(value);
-    }
     let is_secret = members
         .remove("secret")
         .is_some_and(|value| value.get() == "true");
@@ -111,6 +101,16 @@ fn document_of(
                 format!("on this route it must be {json}; leave it out, or use POST /proposals");
             return Err(Problem::invalid_field(name, reason));
         }
+    }
+    let defaults = request.defaults();
+    for (name, value) in &defaults {
+        if request.signature.is_some() && !members.contains_key(*name) {
+            let detail = format!(
+                "missing field `{name}`; a signed proposal needs `description`, `type` and `content`"
+            );
+            return Err(Problem::new(ProblemCode::InvalidJson, detail));
+        }
+        members.entry((*name).into()).or_insert(value);
     }
     let text = serde_json::to_string(&members).expect("strings and JSON texts are JSON");
     Ok(canonicalize(&text, JSON_DEPTH_MAX)?)

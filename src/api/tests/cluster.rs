@@ -103,7 +103,7 @@ async fn documentation_is_served() {
         );
     }
     let script = world.get("//docs/swagger-initializer.js").send().await;
-    assert!(String::from_utf8_lossy(&script.body).contains("/openapi.json"));
+    assert!(String::from_utf8_lossy(&script.body).contains("/docs/grouped.json"));
     let metrics = world.get("//metrics").send().await;
     assert_eq!(metrics.status, 200);
     assert!(

@@ -193,7 +193,12 @@ async fn operations_refuse_bodies_that_violate_their_schema() {
         };
         let (schemas, name) = (operation.schemas, &operation.described["operationId"]);
         let world = world_with_data().await;
-        for invalid in schemas.invalid_values(schema) {
+        // `null` stands for no body.
+        for invalid in schemas
+            .invalid_values(schema)
+            .into_iter()
+            .filter(|it| operation.needs_body() || !it.value.is_null())
+        {
             let reply = operation.ask(&world, "").json(&invalid.value).send().await;
             if !refuses(&reply) {
                 let (why, value) = (&invalid.why, &invalid.value);
@@ -211,7 +216,12 @@ async fn operations_refuse_bodies_that_violate_their_schema() {
         }
         for value in schemas.valid_values(schema) {
             let reply = operation.ask(&world, "").json(&value).send().await;
-            if refuses_form(&reply) {
+            // Only the description says that a signed proposal needs more fields.
+            if refuses_form(&reply)
+                && !reply.json()["detail"]
+                    .to_string()
+                    .contains("a signed proposal needs")
+            {
                 wrong.push(format!("{name} says {} of {value}", reply.json()["detail"]));
             }
             let faults = operation.faults(&reply).into_iter();

@@ -355,11 +355,6 @@ async fn invalid_batches_are_refused_and_not_counted() {
         (
             400,
             "invalid_json",
-            format!("{{\"votes\":[{text},{}]}}", as_array(&text)),
-        ),
-        (
-            400,
-            "invalid_json",
             format!("{{\"votes\":[{text}],\"votes\":[{text}]}}"),
         ),
         (
@@ -373,4 +368,7 @@ async fn invalid_batches_are_refused_and_not_counted() {
         reply.problem(status, code);
         assert_eq!(world.read("/proposals/prop_1").await["votes"]["total"], 0);
     }
+    let batch = format!("{{\"votes\":[{}]}}", as_array(&text));
+    let reply = world.post("/votes/batch").text(batch).send().await;
+    assert_eq!(reply.ok(200)["results"][0]["code"], "invalid_json");
 }

@@ -44,7 +44,7 @@ async fn ambiguous_or_invalid_json_is_refused_with_its_position() {
     for path in TAKES_JSON {
         for (body, expected) in bodies {
             let optional = path.ends_with("/open") || path.ends_with("/execute");
-            if optional && body.is_empty() {
+            if optional && matches!(body, b"" | b"null") {
                 continue;
             }
             let request = world.post(path).token(ADMIN).text(body.to_vec());
@@ -61,7 +61,7 @@ async fn members_of_the_wrong_type_are_refused() {
     let body = ballot(1, &world.vote(1, &world.propose().await, "for").await);
     for (field, value) in [
         ("proposal_id", json!(1)),
-        ("proposal_id", json!(null)),
+        ("signature", json!(null)),
         ("vote", json!(["for"])),
         ("confidence", json!("0.9")),
         ("confidence", json!(true)),

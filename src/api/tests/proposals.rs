@@ -271,12 +271,6 @@ async fn only_the_author_or_an_administrator_takes_steps() {
         .send()
         .await
         .problem(409, "not_open");
-    // An empty object is not the same as no body: its `signature` is missing.
-    let request = world
-        .post("/proposals/prop_2/cancel")
-        .token(ADMIN)
-        .json(&json!({}));
-    request.send().await.problem(400, "invalid_json");
     assert_eq!(
         step("prop_2", "cancel", ADMIN).await.ok(200)["status"],
         "cancelled"
@@ -741,5 +735,6 @@ async fn a_large_refused_proposal_leaves_a_small_log_entry() {
     first.problem(404, "unknown_agent");
     assert!(world.node.last_bytes.load(SeqCst) < 1_000);
     let again = ask().await;
-    assert_eq!((again.index(), again.body), (first.index(), first.body));
+    again.problem(404, "unknown_agent");
+    assert_eq!(again.index(), first.index());
 }

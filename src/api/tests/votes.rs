@@ -163,7 +163,7 @@ async fn confidences_are_compared_exactly() {
     body.as_object_mut().unwrap().remove("confidence");
     world.post("/votes").json(&body).send().await.ok(201);
     let mut body = ballot(7, &world.vote(7, &proposal, "for").await);
-    body.as_object_mut().unwrap().remove("confidence");
+    body["confidence"] = json!(1);
     world
         .post("/votes")
         .json(&body)

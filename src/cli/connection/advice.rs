@@ -86,6 +86,12 @@ impl Failure {
                 },
                 match problem.code.as_str() {
                     "unauthenticated" => Some("give a token with --token-file or AEGIS_TOKEN_FILE"),
+                    "not_open" => Some(
+                        "`aegis proposal open ID` opens voting, and so does --open of `aegis propose`",
+                    ),
+                    "unknown_proposal" => {
+                        Some("`aegis proposal list` shows the ids, which look like prop_17")
+                    }
                     "unknown_agent" | "unknown_voter" => Some(
                         "`aegis agent list` shows all ids; in a space, an id begins with the space's id",
                     ),

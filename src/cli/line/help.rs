@@ -101,10 +101,16 @@ const EXAMPLES: [(&str, &[&str]); 16] = [
         "verify",
         &[
             "aegis proposal bundle prop_3 --out lunch.bundle",
-            "aegis verify lunch.bundle --genesis ../genesis.json",
+            "aegis verify lunch.bundle --genesis genesis.json",
         ],
     ),
 ];
+
+/// Returns an example that begins with these words.
+pub(super) fn example_of(command: &str) -> Option<&'static str> {
+    let mut lines = EXAMPLES.iter().flat_map(|(_, lines)| *lines).copied();
+    lines.find(|line| line.starts_with(&format!("aegis {command} ")))
+}
 
 /// Returns all commands, with their examples.
 pub(crate) fn with_examples() -> Command {

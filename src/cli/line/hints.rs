@@ -3,8 +3,10 @@
 use std::ffi::OsString;
 
 use clap::Command;
-use clap::error::{ContextKind, ContextValue};
+use clap::builder::StyledStr;
+use clap::error::{ContextKind, ContextValue, ErrorKind};
 
+use super::help::example_of;
 use super::spellings::command_words;
 
 /// Words of other programs, and the commands that do the same.
@@ -23,17 +25,38 @@ pub(crate) const HINTS: [(&str, &[&str]); 12] = [
     ("log logs history", &["audit export"]),
 ];
 
-/// Adds tips to the error for an unknown command.
 pub(super) fn add(error: &mut clap::Error, aegis: &Command, words: &[OsString]) {
-    let Some(ContextValue::String(typed)) = error.get(ContextKind::InvalidSubcommand).cloned()
-    else {
-        return;
-    };
-    let groups = command_words(words).scan(aegis, |group, word| {
+    let path = Vec::from_iter(command_words(words).scan(aegis, |group, word| {
         *group = group.find_subcommand(word)?;
         Some(*group)
-    });
-    let group = groups.last();
+    }));
+    let tips = match (
+        error.kind(),
+        error.get(ContextKind::InvalidSubcommand).cloned(),
+    ) {
+        (ErrorKind::InvalidSubcommand, Some(ContextValue::String(typed))) => {
+            other_commands(error, aegis, path.last().copied(), typed)
+        }
+        (ErrorKind::UnknownArgument | ErrorKind::MissingRequiredArgument, _)
+            if error.get(ContextKind::Suggested).is_none() =>
+        {
+            let example =
+                example_of(&Vec::from_iter(path.iter().map(|it| it.get_name())).join(" "));
+            Vec::from_iter(example.map(|line| format!("for example: {line}").into()))
+        }
+        _ => return,
+    };
+    if !tips.is_empty() {
+        error.insert(ContextKind::Suggested, ContextValue::StyledStrs(tips));
+    }
+}
+
+fn other_commands(
+    error: &mut clap::Error,
+    aegis: &Command,
+    group: Option<&Command>,
+    typed: String,
+) -> Vec<StyledStr> {
     let hints = HINTS
         .iter()
         .filter(|(words, _)| words.split(' ').any(|word| word == typed));
@@ -64,5 +87,5 @@ pub(super) fn add(error: &mut clap::Error, aegis: &Command, words: &[OsString]) 
             .into(),
         );
     }
-    error.insert(ContextKind::Suggested, ContextValue::StyledStrs(tips));
+    tips
 }

@@ -109,6 +109,7 @@ pub(crate) const SYNONYMS: &[Spelling] = &[
     ("spaces", "space"),
     ("tokens", "token"),
     ("policies", "policy"),
+    ("agent add", "agent register"),
     ("agent create", "agent register"),
     ("agent delete", "agent remove"),
     ("delegate", "delegation create"),

@@ -56,6 +56,7 @@ pub(crate) enum SpaceCommand {
     /// Change a space's name; ids stay the same
     Rename {
         /// The current name
+        #[arg(id = "current", value_name = "SPACE")]
         space: Name,
         /// The new name
         name: Name,
@@ -208,7 +209,7 @@ impl SpaceLimits {
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Result<(), Failure> {
-    let client = context.client()?;
+    let mut client = context.client()?;
     let (by, act, words) = match command {
         SpaceCommand::List => return list(context, &client).await,
         SpaceCommand::Show { name } if name.as_str() == DEFAULT_SPACE => {
@@ -230,6 +231,12 @@ pub(crate) async fn run(context: &mut Context<'_>, command: &SpaceCommand) -> Re
             return members(context, &client.in_space(name)).await;
         }
         SpaceCommand::Rename { space, name, by } => {
+            // The signer's id can be short for one in this space, which an operator need not be able to read.
+            match client.space_named(space).await {
+                Ok(_) => client = client.in_space(space),
+                Err(error) if error.refusal().is_some() => {}
+                Err(error) => return Err(error.into()),
+            }
             let act = RenameSpace {
                 space: space.clone(),
                 name: name.clone(),

@@ -56,6 +56,7 @@ fn every_released_command_has_its_options_and_their_values() {
     );
     let mut tree = help::command();
     tree.build();
+    let mut gone = Vec::new();
     for (name, options) in released {
         if name.contains("help") || ["act", "import"].contains(&name.as_str()) {
             let line = name
@@ -81,9 +82,10 @@ fn every_released_command_has_its_options_and_their_values() {
                     .iter()
                     .any(|it| it.matches(value, false)),
             });
-            assert!(is_kept, "{name} {option}");
+            gone.extend((!is_kept).then(|| format!("{name} {option}")));
         }
     }
+    assert_eq!(gone, [""; 0]);
 }
 
 #[test]
@@ -143,6 +145,7 @@ fn the_usual_guesses_work() {
 fn a_wrong_guess_gets_the_right_command() {
     for (guess, tip) in [
         ("backup monday", "aegis snapshot save"),
+        ("propose Lunch", "aegis propose --title"),
         ("cluster start", "aegis dev"),
         ("proposal vote prop_1 for", "aegis vote"),
         ("certificate prop_1", "aegis proposal certificate"),

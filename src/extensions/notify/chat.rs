@@ -239,14 +239,14 @@ mod tests {
         assert_eq!(
             body(ChatKind::Slack)["text"],
             "```\n  &lt;!channel&gt; &lt;users/all&gt; &lt;http://evil|click&gt; ''' @here **b** \
-             [l](http://evil) a &amp;&amp; b\n\naegis approvals approve prop_7\n```\n\
+             [l](http://evil) a &amp;&amp; b\n\naegis approval approve prop_7\n```\n\
              <https://a.org/?a&amp;b>"
         );
         for kind in [ChatKind::GoogleChat, ChatKind::Mattermost] {
             assert_eq!(
                 body(kind)["text"],
                 "```\n  \u{ff1c}!channel> \u{ff1c}users/all> \u{ff1c}http://evil|click> ''' @here \
-                 **b** [l](http://evil) a && b\n\naegis approvals approve prop_7\n```\n\
+                 **b** [l](http://evil) a && b\n\naegis approval approve prop_7\n```\n\
                  https://a.org/?a&b"
             );
         }
