@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 
 # `build` compiles the program like `make release`. `packed` takes a finished one from the context, for `make image`.
-ARG SOURCE=build
+ARG SOURCE
 
 FROM rust:1.95-bookworm AS build
 RUN apt-get update \
@@ -21,7 +21,7 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry \
 FROM scratch AS packed
 COPY . /out
 
-FROM ${SOURCE} AS program
+FROM ${SOURCE:-build} AS program
 
 FROM debian:bookworm-slim
 # Webhooks, logins and traces need the certificates of public authorities. The health check and the first vote need curl and jq.

@@ -71,7 +71,7 @@ image: binary $(NOTICES) ## Pack BINARY only as the image `aegis`, with Podman o
 	@# Podman's own format has no health check, and its own prefix for names would hide the image from `docker run aegis`.
 	BUILDAH_FORMAT=docker $(ENGINE) build --file Dockerfile --tag docker.io/library/aegis --build-arg SOURCE=packed \
 	    --build-arg VERSION=$(VERSION) --build-arg REVISION="$$(git rev-parse HEAD)" "$(STAGE)"
-	$(ENGINE) save docker.io/library/aegis:latest | gzip -n >"$(DIST)/$(NAME)-image.tar.gz"
+	$(ENGINE) save docker.io/library/aegis:latest >"$(DIST)/$(NAME)-image.tar"
 
 .PHONY: test-dist
 test-dist: binary ## Test the binary that `make dist` has built
@@ -89,7 +89,7 @@ containers-test: $(if $(filter file,$(origin BINARY)),build) ## As root, try the
 kubernetes-test: build ## As root, install the Helm chart on a real Kubernetes, and upgrade, damage and restore the cluster
 	state=$$(mktemp -d); \
 	    tests/containers/up "$(CONTAINERS)" $(MAKE) image BINARY="$(AEGIS)" DIST="$$state"; \
-	    tests/kubernetes/up "$$state/run" "$(AEGIS)" "$$state"/*-image.tar.gz tests/kubernetes/run; rm -r "$$state"
+	    tests/kubernetes/up "$$state/run" "$(AEGIS)" "$$state"/*-image.tar tests/kubernetes/run; rm -r "$$state"
 
 .PHONY: publish
 publish: binary ## Sign ./dist, and upload it as the release TAG; with IMAGE, also push and sign the image

@@ -107,6 +107,7 @@ impl ClusterStatus {
     pub fn reading(&self) -> NodeReading {
         let own = self.member(self.node_id);
         NodeReading {
+            has_seat: self.committee.as_ref().is_some_and(|it| it.view.is_some()),
             id: self.node_id.0,
             name: own.map_or_else(|| format!("node {}", self.node_id), |own| own.name.clone()),
             version: self.version.clone(),
@@ -212,6 +213,9 @@ pub struct NodeReading {
     /// The number of the first member that has the same administrator's token as this one. Null for older nodes.
     #[serde(default)]
     pub same_token_as: Option<u64>,
+    /// This is known only from the node's own status.
+    #[serde(skip)]
+    pub has_seat: bool,
 }
 
 /// The health of a node.

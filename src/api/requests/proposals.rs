@@ -9,7 +9,8 @@ use aegis_ledger::{Category, Electorate, Method, ProposalType, Status};
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 use serde_json::value::{RawValue, to_raw_value};
-use utoipa::ToSchema;
+use utoipa::openapi::{RefOr, Schema};
+use utoipa::{PartialSchema, ToSchema};
 
 use crate::problem::Problem;
 use crate::requests::time::parse_time;
@@ -106,6 +107,24 @@ pub(crate) struct ProposalRequest<'a> {
     /// The author's signature over the document's digest: a compact JWS of type `aegis-proposal+jws`.
     pub(crate) signature: Option<String>,
 }
+
+/// The schema of a stored document, which has the fields that a request can leave out.
+pub(crate) enum ProposalDocument {}
+
+impl PartialSchema for ProposalDocument {
+    fn schema() -> RefOr<Schema> {
+        let mut schema = ProposalRequest::schema();
+        if let RefOr::T(Schema::Object(object)) = &mut schema {
+            object.description = Some("A proposal's document.".to_owned());
+            object
+                .required
+                .extend(["description", "type", "content"].map(str::to_owned));
+        }
+        schema
+    }
+}
+
+impl ToSchema for ProposalDocument {}
 
 const fn default_type() -> ProposalType {
     ProposalType::Decision

@@ -16,7 +16,7 @@ use super::submission;
 use crate::backend::Consistency;
 use crate::documents::{proposal_core, stored_document};
 use crate::problem::Problem;
-use crate::requests::proposals::ProposalRequest;
+use crate::requests::proposals::{ProposalDocument, ProposalRequest};
 use crate::server::call::Call;
 use crate::server::page::ListPage;
 use crate::server::query::Query;
@@ -191,7 +191,7 @@ async fn secret_round(call: &Call, no: ProposalNo) -> Result<Option<SecretRound>
     operation_id = "read_document",
     tag = "proposals",
     params(("id" = String, Path, description = "The proposal's id"), super::parameters::ConsistencyParameter),
-    responses((status = 200, description = "The document", body = ProposalRequest)),
+    responses((status = 200, description = "The document", body = ProposalDocument)),
 )]
 pub(crate) async fn document(call: &Call) -> HandlerResult {
     let no = call.proposal()?;

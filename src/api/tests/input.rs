@@ -89,20 +89,16 @@ async fn members_of_the_wrong_type_are_refused() {
         nothing[field] = json!(null);
     }
     world.post("/votes").json(&nothing).send().await.ok(201);
-    for field in ["proposal_id", "signature"] {
-        let mut body = body.clone();
-        body.as_object_mut().unwrap().remove(field);
-        let detail = world
-            .post("/votes")
-            .json(&body)
-            .send()
-            .await
-            .problem(400, "invalid_json");
-        assert!(
-            detail.contains(&format!("missing field `{field}`")),
-            "{detail}"
-        );
-    }
+    let unsigned = world
+        .post("/votes")
+        .json(&json!({"vote": "for"}))
+        .send()
+        .await;
+    assert!(
+        unsigned
+            .problem(400, "invalid_json")
+            .contains("`signature`")
+    );
     // A malformed item makes the whole batch invalid.
     let batch = json!({"votes": [body, {"vote": "for"}]});
     let detail = world

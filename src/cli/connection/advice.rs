@@ -232,7 +232,7 @@ mod tests {
     #[test]
     fn each_refusal_has_an_exit_code_and_perhaps_advice() {
         for (status, code, exit, advice) in [
-            (404, "unknown_proposal", Exit::NotFound, None),
+            (404, "unknown_vote", Exit::NotFound, None),
             (409, "already_voted", Exit::Failed, None),
             (
                 401,

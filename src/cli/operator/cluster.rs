@@ -130,8 +130,12 @@ pub(crate) async fn run(
                 return context.console.json_answer(&answer);
             }
             let words = if replace::answers_soon(context, &client, *id).await? {
+                let role = match standby {
+                    Some(false) => "It is no standby unless you add it with --standby, so",
+                    _ => "Unless it is a standby,",
+                };
                 format!(
-                    "Added node {id}. Unless it is a standby, let it vote when `aegis status` shows that it has \
+                    "Added node {id}. {role} let it vote when `aegis status` shows that it has \
                      caught up: aegis cluster promote {id}"
                 )
             } else {

@@ -1,9 +1,9 @@
 //! Refuses terms, indexes and node ids that no honest node can send, wherever they stand in a message.
 
+use std::time::UNIX_EPOCH;
+
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
-
-use crate::clock::{Clock as _, SystemClock};
 
 /// The start of 2026, in Unix seconds.
 const FIRST_TERM_AT_S: u64 = 1_767_225_600;
@@ -14,7 +14,12 @@ const INDEX_MAX: u64 = 1 << 53;
 /// Allows an election for each second. A limit on jumps would lock out a node that has missed several, and a liar could
 /// use up a fixed limit.
 pub(crate) fn term_max() -> u64 {
-    (SystemClock.now_ms() / 1_000).saturating_sub(FIRST_TERM_AT_S) + SPARE_TERMS
+    UNIX_EPOCH
+        .elapsed()
+        .unwrap_or_default()
+        .as_secs()
+        .saturating_sub(FIRST_TERM_AT_S)
+        + SPARE_TERMS
 }
 
 fn bounded<'de, D: Deserializer<'de>>(from: D, is_valid: fn(u64) -> bool) -> Result<u64, D::Error> {

@@ -635,7 +635,7 @@ async fn an_author_is_reminded_of_a_report_even_if_notify_did_not_run() {
         outcomes.contains("OVERDUE") && outcomes.contains("Roof"),
         "{outcomes}"
     );
-    for command in ["proposals execute prop_1", "act report prop_1"] {
+    for command in ["proposal execute prop_1", "proposal report prop_1"] {
         assert!(chat.contains(&format!("aegis {command}")), "{chat}");
     }
     as_author(&told.cluster, "proposals execute prop_1");

@@ -486,21 +486,17 @@ async fn data_of_a_newer_binary_is_not_opened() {
     refuses_to_start(&mut cluster, &[expected]).await;
 }
 
-/// A node must not skip an entry that it cannot read. Raft stops, and the process ends.
+/// A node must not skip an entry that it cannot read. It leaves Raft, and says why.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn an_entry_of_a_newer_binary_ends_the_process() {
+async fn an_entry_of_a_newer_binary_raises_an_alarm() {
     let mut cluster = Cluster::start(1).await;
     cluster.stop(1).await;
     append_unreadable(&cluster.node_dir(1).join("store"));
     cluster.start_node(1);
-    let status = cluster.ended(1).await;
-    assert_eq!(status.code(), Some(1), "{status}");
+    cluster.raises(1, "entry_unreadable").await;
     let log = read(&cluster.log(1));
-    let says_why = |line: &str| {
-        line.contains("Raft failed") && line.contains("1 bytes are not an encoded entry")
-    };
-    let mut errors = log.lines().filter(|line| line.contains(" ERROR "));
-    assert!(errors.any(says_why), "{log}");
+    assert!(log.contains("1 bytes are not an encoded entry"), "{log}");
+    assert!(cluster.get(1, "/proposals").await.0.is_server_error());
 }
 
 /// Appends a command of one byte to the log, in the term of the last entry.

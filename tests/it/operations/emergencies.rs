@@ -213,5 +213,10 @@ async fn large_proposals_that_are_refused_do_not_fill_the_logs() {
     let again = cluster
         .post_keyed(3, "/proposals", "name", &document(50_000))
         .await;
-    assert_eq!(again.body, refused.body);
+    assert_eq!(again.body["code"], "unknown_agent");
+    assert!(
+        again.body["detail"]
+            .to_string()
+            .contains("the stored answer")
+    );
 }

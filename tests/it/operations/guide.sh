@@ -340,7 +340,7 @@ use_a_plain_cluster() {
     all_machines_are_lost
     run 'aegis restore /backup/*.snapshot --operator /secure/cluster/operator --host 10.0.0.1'
     aegis -h
-    for words in init serve status doctor cluster snapshot\ {save,restore} restore agent propose vote proposals; do
+    for words in init serve status doctor cluster snapshot\ {save,restore} restore agent propose vote 'proposal list'; do
         run "aegis $words -h"
     done
 }

@@ -179,7 +179,7 @@ async fn stricter_rules_are_repeated_and_other_changes_are_named_with_their_comm
         let (_, command) = line_with(&left, words).split_once(": aegis ").unwrap();
         run(&cluster, command);
     }
-    let of_owner = "set-approval-rule fees chairs,payers 1 --space board --agent OWNER --key FILE";
+    let of_owner = "approval set-rule fees chairs,payers 1 --space board --agent OWNER --key FILE";
     line_with(&left, of_owner);
     assert_eq!(left.len(), 9, "{left:#?}");
     let (_, agent) = cluster.get(1, &format!("/agents/{bea}")).await;

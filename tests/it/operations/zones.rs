@@ -125,7 +125,10 @@ async fn no_vote_is_lost_and_the_membership_changes_safely() {
         return;
     }
     let mut cluster = Cluster::init(3);
-    let standbys = [cluster.add_node(), cluster.add_node()];
+    let standbys = [
+        cluster.add_node_with(&["--standby"]),
+        cluster.add_node_with(&["--standby"]),
+    ];
     connect_zones(&cluster);
     let clocks = [WrongClock::new(), WrongClock::new()];
     let disk = FaultyDisk::new();
@@ -143,8 +146,7 @@ async fn no_vote_is_lost_and_the_membership_changes_safely() {
             command
                 .env("AEGIS__AUTOPILOT__REPLACE", "true")
                 .env("AEGIS__AUTOPILOT__WAIT_S", "5")
-                .env("AEGIS__AUTOPILOT__ZONE", zone)
-                .env("AEGIS__AUTOPILOT__STANDBY", (node > 3).to_string());
+                .env("AEGIS__AUTOPILOT__ZONE", zone);
         });
     };
     for node in ZONES {

@@ -194,6 +194,10 @@ impl Cluster {
 
     /// Creates the files of one more node, and returns its id.
     pub fn add_node(&mut self) -> u64 {
+        self.add_node_with(&[])
+    }
+
+    pub fn add_node_with(&mut self, options: &[&str]) -> u64 {
         let id = self.nodes.keys().next_back().unwrap() + 1;
         let (data, host, number) = (self.data(), self.ip(id).to_string(), id.to_string());
         // The nodes of this cluster have an address each, so all of them can use the same ports.
@@ -207,7 +211,7 @@ impl Cluster {
             "--id",
             &number,
         ];
-        aegis_ok(&words);
+        aegis_ok(&[&words, options].concat());
         let config = self.node_dir(id).join("node.toml");
         let text = std::fs::read_to_string(&config).unwrap();
         let ports = [(8003, "api"), (8004, "peers"), (8006, "events")];

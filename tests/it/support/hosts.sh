@@ -41,7 +41,7 @@ on() { as_root_on "$1" "setpriv --reuid 1500 --regid 1500 --clear-groups $2"; }
 start() {
     local host
     for host; do
-        on "$host" "$(sed -n 's|^ExecStart=/usr/local/bin/||p' /project/config/systemd/aegis.service)" >>"/run/logs/$host" 2>&1 &
+        on "$host" "$(sed -n 's|^ExecStart=||p' /project/config/systemd/aegis.service)" >>"/run/logs/$host" 2>&1 &
         echo $! >"/run/pids/$host"
     done
 }

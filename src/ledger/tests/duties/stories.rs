@@ -284,7 +284,7 @@ fn full_subtree() -> World {
 }
 
 fn standby() -> World {
-    let mut world = World::at(Level::Eight);
+    let mut world = cluster(Level::LATEST, 0);
     let change = MemberChange::Add {
         role: Some(LearnerRecord { is_standby: true }),
     };
@@ -293,14 +293,7 @@ fn standby() -> World {
         change,
         token: None,
     };
-    world
-        .apply(Entry {
-            principal: Principal::Administrator,
-            request: None,
-            command,
-        })
-        .outcome
-        .unwrap();
+    world.run(Principal::Administrator, command).unwrap();
     world
 }
 

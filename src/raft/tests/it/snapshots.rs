@@ -76,7 +76,7 @@ async fn a_node_that_lags_far_behind_is_sent_a_snapshot() {
     let report = load.finish().await;
     assert_eq!(report.failed, []);
     report.check(&cluster.agreed(&[1, 2, 3]).await);
-    assert!(cluster.status(away).purged_index > Some(100));
+    purged(&cluster, away, 100).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

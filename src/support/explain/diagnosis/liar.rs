@@ -148,9 +148,12 @@ fn of_damaged(examined: &Examination<'_>, hit: &[(&NodeReading, &Alarm)]) -> Opt
 fn can_go_on(examined: &Examination<'_>, is_sound: impl Fn(u64) -> bool) -> bool {
     let voters = examined.status.members.iter().filter(|it| it.votes());
     let seats = examined.committee.iter().flat_map(|it| &it.members);
-    let signing = seats
-        .clone()
-        .filter(|seat| seat.node.is_some_and(|node| is_sound(node.0)));
+    // For a while after a start, only a node itself knows that it has a seat.
+    let holders = Vec::from_iter(seats.clone().filter_map(|seat| Some(seat.node?.0)));
+    let signing = examined
+        .nodes
+        .iter()
+        .filter(|it| is_sound(it.id) && (it.has_seat || holders.contains(&it.id)));
     let quorum = SeatCount::new(seats.count()).map_or(0, SeatCount::quorum);
     2 * voters.clone().filter(|it| is_sound(it.id.0)).count() > voters.count()
         && signing.count() >= usize::from(quorum)
