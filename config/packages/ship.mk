@@ -13,7 +13,7 @@ TESTED := $(if $(filter file,$(origin BINARY)),$(AEGIS),$(BINARY))
 
 ##@ Ship
 .PHONY: dist
-dist: dist-binary packages ## Build the fastest binary, and all packages in ./dist
+dist: engine dist-binary packages ## Build the fastest binary, and all packages in ./dist
 
 .PHONY: release-tools
 release-tools: ## Install llvm-tools and Podman, which `make dist` needs
@@ -37,6 +37,10 @@ packages: deb image ## Pack BINARY, by default that of `make dist`, in all ways
 	SYFT_CHECK_FOR_APP_UPDATE=false syft --quiet --source-name aegis --source-version $(VERSION) --override-default-catalogers rust \
 	    --output "spdx-json=$(DIST)/$(NAME).spdx.json" "file:$(if $(findstring .dep-v0,$(shell readelf --sections "$(BINARY)")),$(BINARY),Cargo.lock)"
 	cd "$(DIST)" && sha256sum aegis*$(VERSION)* THIRD-PARTY-LICENSES >SHA256SUMS
+
+.PHONY: engine
+engine:
+	@command -v $(ENGINE) >/dev/null || { echo 'The image needs Podman or Docker. `make dist-binary deb` builds the archive and the package without.' >&2; exit 1; }
 
 .PHONY: binary
 binary:
@@ -63,7 +67,7 @@ deb: archive
 	mv "$(STAGE)"/*.deb "$(DIST)"
 
 .PHONY: image
-image: binary $(NOTICES) ## Pack BINARY only as the image `aegis`, with Podman or Docker
+image: engine binary $(NOTICES) ## Pack BINARY only as the image `aegis`, with Podman or Docker
 	rm -rf "$(STAGE)" && mkdir -p "$(STAGE)" "$(DIST)"
 	strip -o "$(STAGE)/aegis" "$(BINARY)"
 	cp LICENSE "$(NOTICES)" "$(STAGE)"
