@@ -155,7 +155,10 @@ struct NewerEntry(#[source] CodecError);
 impl LedgerMachine {
     fn unreadable(&self, error: CodecError) -> MachineError {
         match &self.ledger {
-            Some(ledger) if ledger.core().level.doubts_members() => MachineError::Unreadable,
+            Some(ledger) if ledger.core().level.doubts_members() => {
+                tracing::error!(target: crate::observe::targets::PROCESS, %error, "cannot decode an entry");
+                MachineError::Unreadable
+            }
             _ => MachineError::new(NewerEntry(error)),
         }
     }

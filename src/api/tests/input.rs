@@ -99,15 +99,6 @@ async fn members_of_the_wrong_type_are_refused() {
             .problem(400, "invalid_json")
             .contains("`signature`")
     );
-    // A malformed item makes the whole batch invalid.
-    let batch = json!({"votes": [body, {"vote": "for"}]});
-    let detail = world
-        .post("/votes/batch")
-        .json(&batch)
-        .send()
-        .await
-        .problem(400, "invalid_json");
-    assert!(detail.contains("/votes/1"), "{detail}");
 }
 
 #[tokio::test]

@@ -4,6 +4,9 @@ use std::time::Duration;
 
 use crate::node::RaftNode;
 
+/// A request for a snapshot is dropped while another one is being sent.
+const SNAPSHOT_RETRY: Duration = Duration::from_secs(1);
+
 /// The log could not be purged, because it is in use. The caller should try again later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("the log is still needed, for example because a node is receiving a snapshot")]
@@ -16,13 +19,22 @@ impl RaftNode {
         self.handlers.receiver.end_abandoned().await;
         let trigger = self.core.trigger();
         // Only entries that a snapshot contains are purged. An error means that the core has stopped.
-        trigger.snapshot().await.map_err(|_| LogInUse)?;
-        let wait = self.core.wait(Some(deadline));
-        let has_snapshot = wait.metrics(
-            |now| now.snapshot.is_some_and(|last| last.index >= upto),
-            "the snapshot",
-        );
-        has_snapshot.await.map_err(|_| LogInUse)?;
+        let has_snapshot = async {
+            loop {
+                trigger.snapshot().await.map_err(|_| LogInUse)?;
+                let wait = self.core.wait(Some(SNAPSHOT_RETRY));
+                let taken = wait.metrics(
+                    |now| now.snapshot.is_some_and(|last| last.index >= upto),
+                    "the snapshot",
+                );
+                if taken.await.is_ok() {
+                    return Ok(());
+                }
+            }
+        };
+        tokio::time::timeout(deadline, has_snapshot)
+            .await
+            .unwrap_or(Err(LogInUse))?;
         trigger.purge_log(upto).await.map_err(|_| LogInUse)?;
         let wait = self.core.wait(Some(deadline));
         let is_purged = wait.metrics(

@@ -194,7 +194,12 @@ fn check_count(
     let sent = cluster.invariants.clients.sent.iter();
     let sent = sent.filter(|(_, it)| (&it.proposal, it.round) == (&proposal, statement.round));
     let is_listed = |sent| listed.iter().any(|it| it.shows(sent));
-    let counted = Vec::from_iter(sent.clone().filter(|(_, sent)| is_listed(sent)));
+    // A liar can give two proposals the same id, so that clients vote twice. A voter's last ballot counts.
+    let shown = listed
+        .iter()
+        .filter_map(|it| sent.clone().rfind(|(_, sent)| it.shows(sent)));
+    let counted =
+        Vec::from_iter(BTreeMap::from_iter(shown.map(|it| (&it.1.voter, it))).into_values());
     let count = |choice| {
         counted
             .iter()

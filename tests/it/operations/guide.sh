@@ -272,6 +272,14 @@ follow() {
     'aegis token revoke tok_1') run "${line/tok_1/$(aegis -o json token list | json '["tokens"][0]["token_id"]')}" ;;
     # A node that has just started is not reached at once.
     'aegis cluster level '*) until_true "$line works" ${line% --without 5} ;;
+    'aegis restore --from-nodes')
+        decide 'Before the recovery'
+        for id in 1 2 3 4; do stop "$id"; done
+        run "$line --through 'cd $machines/\$(echo {host} | cut -d. -f4) &&'"
+        for id in 1 2 3 4; do start "$id"; done
+        until_true 'the recovered cluster has four members' members 4
+        decide 'After the recovery'
+        ;;
     'aegis restore '*)
         all_machines_are_lost
         run "$line"
