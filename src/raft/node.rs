@@ -105,6 +105,7 @@ pub struct RaftNode {
     backlog: watch::Receiver<Backlog>,
     unfinished: UnfinishedWrites,
     congested: CongestedWrites,
+    snapshots: Snapshots,
     barriers: ReadBarriers,
     machine_reader: MachineReader,
     leader_confirmed: watch::Receiver<bool>,
@@ -332,7 +333,7 @@ impl RaftNode {
         tasks.spawn(chores.run(stop.clone()));
         let purger = LogPurger {
             core: core.clone(),
-            snapshots,
+            snapshots: snapshots.clone(),
             retention,
             log_kept: settings.log_kept,
         };
@@ -353,6 +354,7 @@ impl RaftNode {
             backlog,
             unfinished,
             congested: CongestedWrites::default(),
+            snapshots,
             barriers,
             machine_reader,
             leader_confirmed,

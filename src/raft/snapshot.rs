@@ -21,7 +21,7 @@ use aegis_crypto::Digest;
 use aegis_storage::{SaveError, SnapshotFile, SnapshotHeader, SnapshotReader, Store, StoreView};
 use openraft::type_config::alias::{SnapshotMetaOf, SnapshotOf};
 use openraft::{RaftSnapshotBuilder, Snapshot};
-use tokio::sync::{Mutex, broadcast};
+use tokio::sync::{Mutex, broadcast, watch};
 use tokio::task::spawn_blocking;
 
 use crate::log::disk::{AppliedState, CorruptionError};
@@ -54,6 +54,8 @@ pub(crate) struct Snapshots {
     writing: Arc<Mutex<()>>,
     /// The number of transfers to followers in progress.
     pub(crate) sending: Arc<AtomicUsize>,
+    /// While this is true, all transfers fail.
+    pub(crate) interrupted: watch::Sender<bool>,
     pub(crate) guard: Arc<dyn SnapshotGuard>,
     /// Passes the tables at each comparison to the transfers that wait for one.
     pub(crate) compared: broadcast::Sender<StoreView>,
@@ -74,6 +76,7 @@ impl Snapshots {
             observer,
             writing: Arc::default(),
             sending: Arc::default(),
+            interrupted: watch::Sender::new(false),
             guard,
             compared: broadcast::Sender::new(1),
             confirmable: Arc::default(),
@@ -87,6 +90,12 @@ impl Snapshots {
         // Sending fails if no transfer waits.
         self.compared.send(view.clone()).ok();
         self.guard.compare(view);
+    }
+
+    /// Ends all transfers, and waits for the file that one of them may be writing.
+    pub(crate) async fn interrupt_transfers(&self) {
+        self.interrupted.send_replace(true);
+        drop(self.writing.lock().await);
     }
 
     /// Returns a builder for a snapshot of the current state, or `None` while a snapshot is being sent to a follower.

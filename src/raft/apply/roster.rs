@@ -110,6 +110,14 @@ impl Roster {
             || (known.members.contains(&node) && !known.learners.contains(&node))
     }
 
+    pub(crate) fn has_majority(&self, counts: impl Fn(RawId) -> bool) -> bool {
+        let voters = {
+            let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
+            &known.members - &known.learners
+        };
+        2 * voters.iter().filter(|id| counts(**id)).count() > voters.len()
+    }
+
     pub(crate) fn removed_members(&self) -> Vec<RawId> {
         let known = self.known.read().unwrap_or_else(PoisonError::into_inner);
         known.used.difference(&known.members).copied().collect()

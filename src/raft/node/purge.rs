@@ -9,7 +9,7 @@ const SNAPSHOT_RETRY: Duration = Duration::from_secs(1);
 
 /// The log could not be purged, because it is in use. The caller should try again later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
-#[error("the log is still needed, for example because a node is receiving a snapshot")]
+#[error("the log is still in use")]
 pub struct LogInUse;
 
 impl RaftNode {
@@ -30,11 +30,13 @@ impl RaftNode {
                 if taken.await.is_ok() {
                     return Ok(());
                 }
+                // A follower that never finishes must not keep erased texts here.
+                self.snapshots.interrupt_transfers().await;
             }
         };
-        tokio::time::timeout(deadline, has_snapshot)
-            .await
-            .unwrap_or(Err(LogInUse))?;
+        let taken = tokio::time::timeout(deadline, has_snapshot).await;
+        self.snapshots.interrupted.send_replace(false);
+        taken.unwrap_or(Err(LogInUse))?;
         trigger.purge_log(upto).await.map_err(|_| LogInUse)?;
         let wait = self.core.wait(Some(deadline));
         let is_purged = wait.metrics(

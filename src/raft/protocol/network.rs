@@ -456,7 +456,17 @@ impl NetSnapshot<Types> for RaftClient {
         cancel: impl Future<Output = ReplicationClosed> + Send + 'static,
         option: RPCOption,
     ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
+        let is_connected = |id| {
+            self.network
+                .peers
+                .status(node_id(id))
+                .is_some_and(|link| link.bulk.connected)
+        };
+        let can_commit = self.network.roster.has_majority(|id| {
+            id == vote.leader_id.voted_for || (id != self.target && is_connected(id))
+        });
         let transmission = Transmission {
+            can_commit,
             snapshots: &self.network.snapshots,
             peers: &self.network.peers,
             submitter: &self.network.submitter,

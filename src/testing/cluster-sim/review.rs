@@ -247,6 +247,11 @@ fn check_count(
                     && is_repeated
                     && (is_secret || counted.is_empty())
             }
+            Outcome::Sealed => cluster.invariants.signatures.certified.iter().any(|it| {
+                it.supersedes == Some(statement.ordinal)
+                    && it.round > statement.round
+                    && it.incarnation != 0
+            }),
             _ => false,
         };
     Invariant::OneResult.require(is_right, || {

@@ -46,13 +46,17 @@ enum SendError {
     NotConnected { to: NodeId },
     #[error("node {to} has refused the snapshot, because too few seats confirm it")]
     Refused { to: NodeId },
+    #[error("the leader removes erased texts from its log first")]
+    Interrupted,
 }
 
 impl From<SendError> for StreamingError<Types> {
     fn from(error: SendError) -> Self {
         match error {
             // openraft waits before it tries again.
-            SendError::NotConnected { .. } => Unreachable::new(&error).into(),
+            SendError::NotConnected { .. } | SendError::Interrupted => {
+                Unreachable::new(&error).into()
+            }
             error => NetworkError::new(&error).into(),
         }
     }
@@ -101,6 +105,8 @@ pub(crate) struct Transmission<'a> {
     pub(crate) submitter: &'a Submitter,
     pub(crate) to: NodeId,
     pub(crate) leader: RaftVote,
+    /// Whether the leader reaches a majority without this follower.
+    pub(crate) can_commit: bool,
     /// The timeout of each request to the follower, and the longest time for which the file may not grow.
     pub(crate) step_timeout: Duration,
 }
@@ -116,7 +122,19 @@ impl Transmission<'_> {
         if !link.is_some_and(|link| link.bulk.connected) {
             return Err(SendError::NotConnected { to: self.to }.into());
         }
+        let mut interrupted = self.snapshots.interrupted.subscribe();
         let _sending = RunningTransfer::start(&self.snapshots.sending);
+        tokio::select! {
+            biased;
+            _ = interrupted.wait_for(|is_on| *is_on) => Err(SendError::Interrupted.into()),
+            sent = self.transfer(snapshot) => sent,
+        }
+    }
+
+    async fn transfer(
+        &self,
+        snapshot: RaftSnapshot,
+    ) -> Result<SnapshotResponse<Types>, StreamingError<Types>> {
         let file = self.file_to_send(snapshot).await?;
         let opened = file.clone();
         let opened = blocking(move || open(opened)).await;
@@ -150,8 +168,13 @@ impl Transmission<'_> {
             return Ok(file);
         }
         let mut compared = snapshots.compared.subscribe();
-        let submitted = self.submitter.submit(vec![comparison], Bytes::new()).await;
-        if let Err(error) = submitted.and_then(|mut results| results.remove(0)) {
+        if self.can_commit
+            && let Err(error) = self
+                .submitter
+                .submit(vec![comparison], Bytes::new())
+                .await
+                .and_then(|mut results| results.remove(0))
+        {
             tracing::info!(target: LOG_TARGET, %error, "cannot commit a comparison, so the snapshot has the applied tables");
         }
         // The first result is an error if the channel has dropped an older view.

@@ -33,6 +33,8 @@ struct Round {
     number: u32,
     /// A secret round has another statement that seals its ballots.
     seals: bool,
+    /// A contested approval is cancelled in the same round.
+    cancels_contested: bool,
 }
 
 #[derive(Default)]
@@ -125,6 +127,12 @@ impl Signatures {
                 proposal: statement.proposal,
                 number: statement.round,
                 seals: statement.outcome == Outcome::Sealed,
+                cancels_contested: statement.outcome == Outcome::Cancelled
+                    && self.certified.iter().any(|it| {
+                        it.outcome == Outcome::Contested
+                            && Some(it.ordinal) == statement.supersedes
+                            && it.round == statement.round
+                    }),
             };
             require_same(
                 Invariant::OneResult,
