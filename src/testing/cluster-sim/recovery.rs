@@ -11,6 +11,8 @@ use crate::world::Exit;
 const WRITES_WITHIN: Duration = Duration::from_secs(10);
 /// A leader may take ten seconds to notice that it must hand over.
 const WRITES_BESIDE_FAULT_WITHIN: Duration = Duration::from_secs(20);
+/// A voter can give a learner a later term, for which the leader steps down only after a pause (ADR 72).
+const MISLED_LEARNER_WRITES_WITHIN: Duration = Duration::from_secs(70);
 const CERTIFICATES_WITHIN: Duration = Duration::from_secs(60);
 /// These findings of the doctor are true after all faults have ended: they describe the plan, or the last ten minutes.
 const EXPECTED: [&str; 6] = [
@@ -70,12 +72,17 @@ pub(crate) fn require(
 }
 
 pub(crate) fn takes_writes(cluster: &mut Cluster) -> Result<(), String> {
-    match first_without_write(cluster, &cluster.honest(), WRITES_WITHIN) {
-        Some(node) => Err(format!(
-            "node {node} takes no write within {WRITES_WITHIN:?}"
-        )),
-        None => Ok(()),
+    for node in cluster.honest() {
+        let invariants = &cluster.invariants;
+        let limit = match invariants.learners.contains(&node) && !invariants.trusts_raft() {
+            true => MISLED_LEARNER_WRITES_WITHIN,
+            false => WRITES_WITHIN,
+        };
+        if first_without_write(cluster, &[node], limit).is_some() {
+            return Err(format!("node {node} takes no write within {limit:?}"));
+        }
     }
+    Ok(())
 }
 
 /// Runs the restore that the doctor prints. If that asks, names the honest node with the best line.

@@ -199,6 +199,38 @@ async fn a_transfer_continues_after_a_restart() {
     );
 }
 
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn a_transfer_that_never_ends_does_not_prevent_a_purge() {
+    let settings = RaftSettings {
+        replication_timeout: std::time::Duration::from_secs(600),
+        ..frequent()
+    };
+    let mut cluster = RaftCluster::founded(1, settings).await;
+    let load = CommandLoad::start_padded(&cluster, &[1], 16, 64_000);
+    load.progress(400).await;
+    load.finish().await;
+    purged(&cluster, 1, 200).await;
+    cluster.start(2).await;
+    let leader = cluster.raft(1);
+    leader
+        .add_learner(id(2), cluster.node(2), None)
+        .await
+        .unwrap();
+    eventually("a part of the snapshot", async || {
+        (partly_received(&cluster, 2) > 0).then_some(())
+    })
+    .await;
+    cluster.faults.cut(1, 2);
+
+    cluster.submit(1, "erasure").await.unwrap();
+    let last = cluster.status(1).last_index.unwrap();
+    leader
+        .purge_log(last, std::time::Duration::from_secs(30))
+        .await
+        .unwrap();
+    purged(&cluster, 1, last - 1).await;
+}
+
 /// Returns the complete snapshot files of a node.
 fn snapshot_files(cluster: &RaftCluster, number: u64) -> Vec<std::path::PathBuf> {
     let files = std::fs::read_dir(cluster.path(number).join("snapshots")).unwrap();

@@ -100,6 +100,8 @@ pub struct Invariants {
     /// The nodes whose clocks were wrong at some time.
     wrong_clocks: BTreeSet<Host>,
     distrusted: BTreeSet<Host>,
+    /// The digests of the tables, by node and index.
+    tables: BTreeMap<(Host, u64), String>,
     last_leader: Option<Host>,
     /// The last index that the present process of each node has applied.
     applied: BTreeMap<Host, u64>,
@@ -181,13 +183,27 @@ impl Invariants {
         Invariant::HonestNodesRun.require(line.target != "panic", || {
             format!("node {node} {}", line.message)
         });
+        if line.message == "hashed the tables" {
+            self.tables
+                .insert((node, line.field("index")), line.field("digest"));
+        }
         if line.message.starts_with("the leader is treated as failed")
             && !self.liars.contains(&node)
         {
             let accused = line.field("node");
             self.distrusted.insert(accused);
             let is_guilty = self.liars.contains(&accused) || self.wrong_clocks.contains(&accused);
-            Invariant::HonestNodesRun.require(is_guilty, || {
+            // A lying leader may have spoilt the tables of the accused.
+            let mut tables = self.tables.range((accused, 0)..=(accused, u64::MAX));
+            let is_spoilt = tables.any(|((_, index), digest)| {
+                self.tables
+                    .iter()
+                    .any(|((_, at), other)| at == index && other != digest)
+            });
+            let is_right = is_spoilt
+                && !self.trusts_raft()
+                && line.field::<String>("grievance") == "wrong_tables";
+            Invariant::HonestNodesRun.require(is_guilty || is_right, || {
                 format!("node {node} distrusts node {accused}")
             });
         }
