@@ -158,6 +158,10 @@ layers: deps ## Check the dependencies between crates, and on libraries
 bench: deps ## Run the benchmarks
 	scripts/cargo bench --workspace --bench '*'
 
+.PHONY: bench-detection
+bench-detection: deps ## Measure how well dishonest voters are found among those of the U.S. House
+	scripts/cargo test $(DEV) --bench detection
+
 .PHONY: bench-committee
 bench-committee: release ## Measure certified decisions with four local nodes
 	@benches/committee/run --binary "$(RELEASE)"

@@ -5,7 +5,7 @@
 set -eu
 
 fail() { echo "$*" >&2; exit 1; }
-[ $# -eq 5 ] || { echo "vote.sh ENDPOINT PROPOSAL AGENT KEY.PEM for|against|abstain" >&2; exit 2; }
+[ $# -eq 5 ] || [ $# -eq 6 ] || { echo "vote.sh ENDPOINT PROPOSAL AGENT KEY.PEM for|against|abstain [REASON]" >&2; exit 2; }
 # LibreSSL, which macOS installs as `openssl`, and older versions of OpenSSL cannot create these signatures.
 case $(openssl version) in
 "OpenSSL "[3-9].* | "OpenSSL "[1-9][0-9]*.*) ;;
@@ -14,7 +14,7 @@ case $(openssl version) in
 esac
 command -v jq >/dev/null || fail "vote.sh needs jq"
 
-api=$1/api/v1/consensus proposal=$2 agent=$3 key=$4 choice=$5
+api=$1/api/v1/consensus proposal=$2 agent=$3 key=$4 choice=$5 reason=${6-}
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 
@@ -47,6 +47,9 @@ voting=$({
 [ "$(jq -r '.proposal + " " + .digest' "$folder/ballot")" = "$proposal $voting" ] ||
     fail "the node's ballot is for another text or other terms; nothing was signed"
 jq -r .title "$folder/document" >&2
+if [ "$(terms .method)" = confidence_weighted ] && [ "$(jq -n --arg text "$reason" '$text | length')" -lt 20 ]; then
+    fail "this vote is weighted by confidence, so add a REASON of at least 20 characters; nothing was signed"
+fi
 
 # The key's id is its RFC 7638 thumbprint. The DER form of a public key ends with its 32 bytes.
 x=$(openssl pkey -in "$key" -pubout -outform DER | tail -c 32 | b64url)
@@ -54,7 +57,11 @@ kid=$(printf '{"crv":"Ed25519","kty":"OKP","x":"%s"}' "$x" | openssl dgst -sha25
 
 # The signed claims are those from the node, and those that the voter adds.
 claims=$(jq -c --arg sub "$agent" --arg choice "$choice" --arg jti "$(openssl rand -hex 16)" \
-    '. + {sub: $sub, choice: $choice, confidence: "0.9", jti: $jti, iat: (now | floor)}' "$folder/ballot")
+    '. + {sub: $sub, choice: $choice, confidence: "0.99", jti: $jti, iat: (now | floor)}' "$folder/ballot")
+if [ -n "$reason" ]; then
+    hash=$(printf %s "$reason" | openssl dgst -sha256 -r | cut -d' ' -f1)
+    claims=$(printf %s "$claims" | jq -c --arg hash "$hash" '.justification_sha256 = $hash')
+fi
 header=$(printf '{"alg":"EdDSA","typ":"aegis-vote+jws","kid":"%s"}' "$kid")
 signed=$(printf %s "$header" | b64url).$(printf %s "$claims" | b64url)
 
@@ -63,6 +70,6 @@ printf %s "$signed" >"$folder/message"
 openssl pkeyutl -sign -rawin -inkey "$key" -in "$folder/message" -out "$folder/signature"
 signature=$signed.$(b64url <"$folder/signature")
 
-curl -sS --fail-with-body -H 'Content-Type: application/json' "$api/votes" --data \
-    "{\"proposal_id\":\"$proposal\",\"vote\":\"$choice\",\"confidence\":0.9,\"signature\":\"$signature\"}"
+jq -n --arg signature "$signature" --arg justification "$reason" '{$signature, $justification} | del(.[] | select(. == ""))' |
+    curl -sS --fail-with-body -H 'Content-Type: application/json' "$api/votes" --data @-
 echo

@@ -406,6 +406,9 @@ pub struct DetectionQuality {
     /// Of the agents that misbehaved, the share with evidence against them. 0 if there are none.
     #[schema(value_type = f64)]
     pub recall: Decimal,
+    /// Present while no case has been judged.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub note: Option<String>,
 }
 
 impl From<DetectionCounts> for DetectionQuality {
@@ -414,6 +417,9 @@ impl From<DetectionCounts> for DetectionQuality {
             judged: detected.judged,
             precision: Decimal(detected.precision()),
             recall: Decimal(detected.recall()),
+            note: (detected.judged == 0).then(|| {
+                "nothing has been judged yet, so precision and recall are unknown".to_owned()
+            }),
         }
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use aegis_ledger::{
     AgentId, AppealDecision, AppealRecord, Category, DelegationRecord, DelegationScope,
     EffectivenessRecord, Elector, EvidenceKind, EvidenceRecord, Name, NoPower, Policy,
-    PolicyRecord, Principal, ProposalNo, Scalar, SettingRecord, Standing, VoteId,
+    PolicyRecord, Principal, ProposalNo, ReportWeights, Scalar, SettingRecord, Standing, VoteId,
 };
 use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
@@ -361,6 +361,10 @@ pub struct ParameterList {
     /// The items of this page.
     #[schema(value_type = Vec<Setting<String>>)]
     pub parameters: Vec<Setting<Scalar>>,
+    /// The weights of the figures in oracles' reports, if a decision has set them.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<std::collections::BTreeMap<String, f64>>)]
+    pub report_weights: Option<ReportWeights>,
     /// The `cursor` of the next page, or null if there is none.
     pub next_cursor: Option<String>,
 }

@@ -42,10 +42,13 @@ impl NewcomerQuery<'_> {
 pub struct NewcomerGroups {
     /// The number of decisions that were analysed, newest first.
     pub analysed: u64,
-    /// False if there were too many voters or groups to examine them all. The most common ways to vote were examined.
+    /// False if there were too many voters or groups to examine them all.
     pub complete: bool,
     /// The groups, the largest first. No agent is in two of them.
     pub groups: Vec<NewcomerGroup>,
+    /// The number of further newcomers who vote unusually alike, but whose votes cannot tell them from a party. They are not named.
+    #[serde(default)]
+    pub like_a_party: u64,
 }
 
 /// Agents that joined together and vote alike. This does not prove that one person controls them.

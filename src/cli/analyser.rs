@@ -1,7 +1,7 @@
 //! `aegis analysis reasons`: lets a language model judge the reasons that voters give.
 //!
 //! It reads the ballots of all open votes, and asks an endpoint with the API of OpenAI's chat completions how
-//! suspicious each reason is. It sends high scores to the ledger as evidence, in the name of an oracle or a system
+//! suspicious each reason is. It sends confirmed high scores to the ledger as evidence, in the name of an oracle or a system
 //! agent. It runs as a separate process next to the cluster, so a slow or unreachable model cannot delay a vote.
 //!
 //! The queue of reasons is short, and only a few requests are sent at the same time, however many voters there are.
@@ -10,6 +10,7 @@
 //! endpoint judges other reasons but not this one, or if voting closes before the model has read it.
 
 mod answer;
+mod checks;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::path::PathBuf;
@@ -32,7 +33,8 @@ use crate::connection::waiting;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::options::SharedOption as _;
 use crate::voter::acts;
-use answer::{score, why_unjudged};
+use answer::why_unjudged;
+use checks::{ModelTest, evidence};
 
 /// The number of ballots on a page. While the queue has this many reasons, no more ballots are read.
 const PAGE: usize = 100;
@@ -44,8 +46,6 @@ const POLL: Duration = Duration::from_secs(1);
 const PAUSE_MAX: Duration = Duration::from_secs(60);
 /// `--once` gives up after this many failures in a row. This takes about two minutes if each request fails at once.
 const FAILURES_MAX: u32 = 8;
-/// The lowest score that the ledger accepts as evidence.
-const EVIDENCE_FROM: Ppb = Ppb(750_000_000);
 
 /// The API's error code for evidence about a ballot that is not, or no longer, counted.
 const NO_BALLOT: &str = "no_ballot";
@@ -92,6 +92,7 @@ struct ReadPosition {
 /// The progress of reading, and the queue of reasons.
 #[derive(Debug, Default)]
 struct ReadingProgress {
+    test: ModelTest,
     places: BTreeMap<ProposalNo, ReadPosition>,
     waiting: VecDeque<VoterReason>,
     passed_over: usize,
@@ -122,6 +123,11 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &AnalyserArgs) -> Resul
             looked => looked?,
         };
         match away {
+            // With more attempts, a model that guesses would pass in the end.
+            Some(unfit @ ModelUnavailable::Unfit(_)) => {
+                return Err(Failure::failed(unfit)
+                    .advise("its scores cannot be evidence; use a larger model"));
+            }
             Some(away)
                 if args.once && (away.needs_a_person() || reading.failures >= FAILURES_MAX) =>
             {
@@ -156,6 +162,10 @@ impl ReadingProgress {
         by: &OrderSigner,
     ) -> Result<(bool, Option<ModelUnavailable>), Failure> {
         let all_read = self.read(context, client).await?;
+        if let Err(away) = self.test.finish(model).await {
+            self.failures += 1;
+            return Ok((all_read, Some(away)));
+        }
         let away = self.ask(context, client, model, by).await?;
         Ok((all_read, away))
     }
@@ -229,12 +239,13 @@ impl ReadingProgress {
         let in_flight = if self.failures == 0 { IN_FLIGHT } else { 1 };
         let waiting = std::mem::take(&mut self.waiting);
         let asked = stream::iter(&waiting)
-            .map(|reason| async move { (reason, score(model, &reason.text).await) });
+            .map(|reason| async move { (reason, evidence(model, &reason.text).await) });
         let mut answers = asked.buffered(in_flight);
         let (mut answered, mut ended) = (0, Ok(None));
         while let Some((reason, answer)) = answers.next().await {
             let reported = match answer {
-                Ok(score) => tell(context, client, by, reason, score).await,
+                Ok(None) => Ok(()),
+                Ok(Some(score)) => tell(context, client, by, reason, score).await,
                 Err(ModelError::Away(why)) => {
                     ended = Ok(Some(why));
                     break;
@@ -286,7 +297,7 @@ impl ReadingProgress {
     }
 }
 
-/// Sends a score to the ledger if it is high enough to be evidence. If the round has closed in the meantime, the ledger
+/// Sends a score to the ledger. If the round has closed in the meantime, the ledger
 /// refuses it, and only a note is printed.
 async fn tell(
     context: &mut Context<'_>,
@@ -295,9 +306,6 @@ async fn tell(
     reason: &VoterReason,
     score: Ppb,
 ) -> Result<(), Failure> {
-    if score < EVIDENCE_FROM {
-        return Ok(());
-    }
     let VoterReason {
         proposal, voter, ..
     } = reason;

@@ -156,6 +156,7 @@ pub use rules::policy::{
     NAMED_MAX, Policy, ROUNDS_MAX, TRUSTED_MIN, VOTING_PERIOD_MAX_S, VOTING_PERIOD_MIN_S,
     initial_policies_digest,
 };
+pub use rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
 pub use rules::requirement::{FALLBACK_ROUND, LeadRule, Requirement, ShareBase, ShareComparison};
 pub use rules::secret::{KEY_SEATS_MIN, SECRET_BALLOTS_MIN, SECRET_REPLACEMENTS_MAX};
 pub use rules::tiers::TierSet;

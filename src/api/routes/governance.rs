@@ -6,8 +6,8 @@ use aegis_answers::governance::{
 };
 use aegis_answers::schema;
 use aegis_ledger::{
-    AgentId, Archive, ArchiveError, Elector, LogIndex, Name, Refusal, Scalar, SettingRecord,
-    Standing, key, query,
+    AgentId, Archive, ArchiveError, Elector, LogIndex, Name, Refusal, ReportWeights, Scalar,
+    SettingRecord, Standing, key, query,
 };
 use serde::Serialize;
 
@@ -79,9 +79,15 @@ pub(crate) async fn policy(call: &Call) -> HandlerResult {
     responses((status = 200, description = "A page of the list", body = ParameterList)),
 )]
 pub(crate) async fn parameters(call: &Call) -> HandlerResult {
-    settings::<Scalar, _>(call, |list_page| ParameterList {
-        parameters: list_page.items,
-        next_cursor: list_page.next_cursor,
+    settings::<Scalar, _>(call, |list_page, archive| {
+        let weights = query::settings::<ReportWeights>(archive, None, 1)?
+            .items
+            .pop();
+        Ok(ParameterList {
+            parameters: list_page.items,
+            report_weights: weights.map(|(_, it)| it.value),
+            next_cursor: list_page.next_cursor,
+        })
     })
     .await
 }
@@ -98,14 +104,19 @@ pub(crate) async fn parameters(call: &Call) -> HandlerResult {
     responses((status = 200, description = "A page of the list", body = ModuleList)),
 )]
 pub(crate) async fn modules(call: &Call) -> HandlerResult {
-    settings::<bool, _>(call, |list_page| ModuleList {
-        modules: list_page.items,
-        next_cursor: list_page.next_cursor,
+    settings::<bool, _>(call, |list_page, _| {
+        Ok(ModuleList {
+            modules: list_page.items,
+            next_cursor: list_page.next_cursor,
+        })
     })
     .await
 }
 
-async fn settings<T, L>(call: &Call, list: impl FnOnce(ListPage<Setting<T>>) -> L) -> HandlerResult
+async fn settings<T, L>(
+    call: &Call,
+    list: impl FnOnce(ListPage<Setting<T>>, &dyn Archive) -> Result<L, ArchiveError>,
+) -> HandlerResult
 where
     T: Serialize + 'static,
     SettingRecord<T>: aegis_ledger::Record,
@@ -119,7 +130,7 @@ where
     let list_page = ListPage::fill(found.items, found.next, |(name, record)| {
         Ok((name.clone(), Setting::new(name, record)))
     })?;
-    Ok(Reply::json(&list(list_page)).at(index))
+    Ok(Reply::json(&list(list_page, &*view.archive)?).at(index))
 }
 
 /// List delegations

@@ -25,8 +25,8 @@ use crate::server::reply::{HandlerResult, Reply};
     tag = "analysis",
     params(
         AnalysisScope,
-        ("within_s" = Option<u64>, Query, description = "Agents joined together if they were registered up to this many seconds before or after one of them; 86400 if absent"),
-        ("threshold" = Option<f64>, Query, minimum = 0, maximum = 1, description = "The share of disputed decisions on which a member must answer like its group; 0.9 if absent"),
+        ("within_s" = Option<u64>, Query, description = "Agents joined together if they were registered up to this many seconds before or after one of them. If absent, it is 86400, and all newcomers are also examined together"),
+        ("threshold" = Option<f64>, Query, minimum = 0, maximum = 1, description = "The share of disputed decisions on which a member must answer like its group. If absent, only the statistical test decides"),
         ("min_answers" = Option<u32>, Query, minimum = 1, maximum = 1000, description = "Only compares agents that have answered at least this many disputed decisions; 5 if absent"),
         super::parameters::ConsistencyParameter,
     ),
@@ -38,8 +38,8 @@ pub(crate) async fn newcomers(call: &Call) -> HandlerResult {
     let within_s = parameters.take_parsed("within_s", "a number", |text| text.parse().ok())?;
     let answers_min = number(&mut parameters, "min_answers", 1..=PROPOSALS_MAX)?;
     let criteria = NewcomerCriteria {
-        within_s: within_s.unwrap_or(usual.within_s),
-        threshold: threshold(&mut parameters)?.unwrap_or(usual.threshold),
+        within_s,
+        threshold: threshold(&mut parameters)?,
         answers_min: answers_min.unwrap_or(usual.answers_min),
     };
     analyse(call, parameters, move |newest| {

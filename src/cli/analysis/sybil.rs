@@ -20,10 +20,10 @@ const NAMED: usize = 100;
 
 #[derive(Debug, Args)]
 pub(super) struct NewcomersArgs {
-    /// Agents joined together if they were registered up to this long before or after one of them; by default 24h
+    /// Agents joined together if they were registered up to this long before or after one of them; by default 24h, and then any time
     #[arg(long, value_name = "DURATION", value_parser = parse_seconds)]
     within: Option<u64>,
-    /// The share of disputed decisions on which a member answers like its group; by default 0.9
+    /// Leave out agents that answer like their group on a smaller share of the disputed decisions
     #[arg(long, value_name = "SHARE")]
     threshold: Option<String>,
     /// Leave out agents that answered fewer disputed decisions; by default 5
@@ -113,9 +113,15 @@ fn render_groups(found: &NewcomerGroups) -> String {
     let groups = found.groups.iter();
     let mut parts = Vec::from_iter(groups.map(|group| render_group(group, analysed)));
     parts.push(match parts.is_empty() {
+        true if found.like_a_party > 0 => {
+            format!("Nobody is accused. Decisions analysed: {analysed}.")
+        }
         true => format!("No newcomers vote unusually alike. Decisions analysed: {analysed}."),
         false => "Voting alike is no proof of an attack, and nobody was excluded.".to_owned(),
     });
+    if found.like_a_party > 0 {
+        parts.push(format!("{} newcomers vote alike, but their votes cannot tell them from a party, so they are not named.", found.like_a_party));
+    }
     if !found.complete {
         parts.push(
             "There are too many voters to compare them all, so smaller groups may be missing."
@@ -147,7 +153,7 @@ fn render_group(group: &NewcomerGroup, analysed: u64) -> String {
     }
     let count = agents.len();
     format!(
-        "{count} agents joined together, and voted alike on {disputed} disputed decisions.\n  \
+        "{count} newcomers voted alike on {disputed} disputed decisions.\n  \
          agents    {named}\n  \
          joined    {joined}\n  \
          compared  {count} of the {newcomers} voters who joined then vote like this, and {others_alike} of the \

@@ -1,6 +1,7 @@
 //! Asks a language model behind an endpoint with the API of OpenAI's chat completions. The model gets no tools.
 
 use std::path::Path;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use aegis_client::others::{
@@ -59,6 +60,8 @@ pub(crate) enum ModelUnavailable {
     /// The endpoint judges no reason, not even a harmless one.
     #[error("the endpoint does not judge any reason: {0}")]
     Useless(String),
+    #[error("the model has failed its test: {0}")]
+    Unfit(String),
     #[error("the endpoint has not answered within {} s (--patience)", .0.as_secs())]
     Silent(Duration),
     #[error("the endpoint does not answer: {0}")]
@@ -70,7 +73,7 @@ impl ModelUnavailable {
     pub(crate) const fn retry_after(&self) -> Option<Duration> {
         match self {
             Self::Status { retry_after, .. } => *retry_after,
-            Self::Useless(_) | Self::Silent(_) | Self::Http(_) => None,
+            Self::Useless(_) | Self::Unfit(_) | Self::Silent(_) | Self::Http(_) => None,
         }
     }
 
@@ -81,7 +84,7 @@ impl ModelUnavailable {
                 let passes = [StatusCode::REQUEST_TIMEOUT, StatusCode::TOO_MANY_REQUESTS];
                 status.is_client_error() && !passes.contains(status)
             }
-            Self::Useless(_) => true,
+            Self::Useless(_) | Self::Unfit(_) => true,
             Self::Silent(_) | Self::Http(_) => false,
         }
     }
@@ -107,12 +110,11 @@ impl Completion {
         if choice["finish_reason"] == "length" {
             return Err(UnusableAnswer::CutOff);
         }
-        let text = |name: &str| message[name].as_str().filter(|it| !it.trim().is_empty());
-        let content = text("content").and_then(|it| it.rsplit(THOUGHTS_END).next());
-        let reasoning = text("reasoning").or_else(|| text("reasoning_content"));
+        let text = |name: &str| Some(text_of(&message[name])).filter(|it| !it.trim().is_empty());
         Ok(Self {
-            content: content.map(str::to_owned),
-            reasoning: reasoning.map(str::to_owned),
+            content: text("content")
+                .and_then(|it| it.rsplit(THOUGHTS_END).next().map(str::to_owned)),
+            reasoning: text("reasoning").or_else(|| text("reasoning_content")),
         })
     }
 
@@ -121,6 +123,15 @@ impl Completion {
         let words = or_nothing(one_line(self.content.as_deref().unwrap_or_default()));
         UnusableAnswer::Lacks { wanted, words }
     }
+}
+
+/// Reads a string, or the text parts of a list.
+fn text_of(content: &Value) -> String {
+    let parts = content.as_array().into_iter().flatten();
+    let texts = parts
+        .filter(|part| part["type"] == "text")
+        .map(|part| &part["text"]);
+    texts.chain([content]).filter_map(Value::as_str).collect()
 }
 
 fn or_nothing(words: String) -> String {
@@ -135,8 +146,8 @@ pub(crate) struct ChatRequest<'a> {
     pub(crate) instructions: &'a str,
     /// The texts of other people, as JSON.
     pub(crate) data: &'a str,
-    /// The JSON Schema of the answer. Some endpoints refuse a request that has one.
-    pub(crate) schema: Option<&'a Value>,
+    /// The JSON Schema of the answer, which small models need.
+    pub(crate) schema: &'a Value,
 }
 
 /// A model behind a chat completions endpoint.
@@ -146,6 +157,7 @@ pub(crate) struct ChatModel {
     name: String,
     token: Option<Zeroizing<String>>,
     patience: Duration,
+    refuses_schemas: AtomicBool,
 }
 
 impl ChatModel {
@@ -164,6 +176,7 @@ impl ChatModel {
             name: name.to_owned(),
             token: token.map_err(Failure::failed)?,
             patience,
+            refuses_schemas: AtomicBool::new(false),
         })
     }
 
@@ -175,7 +188,7 @@ impl ChatModel {
     ) -> Result<T, ModelError> {
         let mut attempt = 1;
         loop {
-            let completion = Completion::parse(&self.send(request).await?);
+            let completion = Completion::parse(&self.answer(request).await?);
             match completion.and_then(|completion| read(&completion)) {
                 Err(_) if attempt < ATTEMPTS => attempt += 1,
                 read => return Ok(read?),
@@ -183,9 +196,22 @@ impl ChatModel {
         }
     }
 
+    /// Leaves the schema out if the endpoint answers only without it.
+    async fn answer(&self, request: ChatRequest<'_>) -> Result<Bytes, ModelError> {
+        let has_schema = !self.refuses_schemas.load(Ordering::Relaxed);
+        match self.send(request, has_schema).await {
+            Err(ModelError::Refused(_)) if has_schema => {
+                let answer = self.send(request, false).await?;
+                self.refuses_schemas.store(true, Ordering::Relaxed);
+                Ok(answer)
+            }
+            answer => answer,
+        }
+    }
+
     /// Sends one request. It has no `temperature` and no `max_tokens`: reasoning models refuse them, and work best with
     /// their defaults.
-    async fn send(&self, request: ChatRequest<'_>) -> Result<Bytes, ModelError> {
+    async fn send(&self, request: ChatRequest<'_>, has_schema: bool) -> Result<Bytes, ModelError> {
         let mut question = json!({
             "model": self.name,
             "messages": [
@@ -193,8 +219,8 @@ impl ChatModel {
                 {"role": "user", "content": request.data},
             ],
         });
-        if let Some(schema) = request.schema {
-            let schema = json!({"name": "answer", "schema": schema});
+        if has_schema {
+            let schema = json!({"name": "answer", "schema": request.schema});
             question["response_format"] = json!({"type": "json_schema", "json_schema": schema});
         }
         let mut request = self.http.post(self.url.clone()).json(&question);

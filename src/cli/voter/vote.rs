@@ -40,9 +40,9 @@ pub(crate) struct VoteArgs {
     #[arg(long, value_name = "FILE", env = "AEGIS_KEY_FILE")]
     key: PathBuf,
     /// How sure you are, from 0 to 1; counts only with the method confidence_weighted, where 0 and 1 need a --reason of
-    /// at least 50 characters
-    #[arg(long, value_name = "DECIMAL", default_value = "1", value_parser = parse_confidence)]
-    confidence: NumberText,
+    /// at least 50 characters. By default 1, or 0.99 with a shorter reason
+    #[arg(long, value_name = "DECIMAL", value_parser = parse_confidence)]
+    confidence: Option<NumberText>,
     /// The reason for your vote
     #[arg(long, value_name = "TEXT")]
     reason: Option<String>,
@@ -101,8 +101,9 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
             "the node shows this vote as an open one, in which everybody can read your choice; nothing was signed",
         ));
     }
-    encryption::check_plain(&ballot, args.reason.as_deref(), args.confidence.as_str())?;
-    if let Some(doubt) = doubt(&ballot.terms.method, &args)
+    let (confidence, doubt) = confidence(&ballot.terms.method, &args);
+    encryption::check_plain(&ballot, args.reason.as_deref(), confidence.as_str())?;
+    if let Some(doubt) = doubt
         && !context.console.goes_on(doubt)?
     {
         return Err(Failure::say(Exit::Failed, "nothing was signed"));
@@ -123,7 +124,7 @@ pub(crate) async fn run(context: &mut Context<'_>, mut args: VoteArgs) -> Result
     };
     let answer = VoterInput {
         said: signed.clone(),
-        confidence: args.confidence.clone(),
+        confidence,
         justification: reason.as_deref(),
         again: true,
     };
@@ -192,15 +193,20 @@ fn encrypt(
     }
 }
 
-/// Returns a warning if the ballot would cost its voter reputation, as the method `confidence_weighted` does.
-fn doubt(method: &str, args: &VoteArgs) -> Option<&'static str> {
+/// Also returns a warning if the ballot would cost its voter reputation, as the method `confidence_weighted` does.
+fn confidence(method: &str, args: &VoteArgs) -> (NumberText, Option<&'static str>) {
+    let given = args.confidence.clone();
     if method != Method::ConfidenceWeighted.as_str() {
-        return None;
+        return (given.unwrap_or_else(|| 1.into()), None);
     }
     let reason = args.reason.as_deref().unwrap_or_default();
     let chars = u64::try_from(reason.chars().count()).unwrap_or(u64::MAX);
-    let is_extreme = ["0", "1"].contains(&args.confidence.as_str());
-    if is_extreme && chars < EXTREME_CONFIDENCE_CHARS_MIN {
+    let confidence = given.unwrap_or_else(|| match chars < EXTREME_CONFIDENCE_CHARS_MIN {
+        true => "0.99".parse().expect("it is a number"),
+        false => 1.into(),
+    });
+    let is_extreme = ["0", "1"].contains(&confidence.as_str());
+    let doubt = if is_extreme && chars < EXTREME_CONFIDENCE_CHARS_MIN {
         Some(
             "with this proposal's method, a --confidence of 0 or 1 costs you reputation unless your --reason has \
              at least 50 characters",
@@ -211,5 +217,6 @@ fn doubt(method: &str, args: &VoteArgs) -> Option<&'static str> {
         )
     } else {
         None
-    }
+    };
+    (confidence, doubt)
 }

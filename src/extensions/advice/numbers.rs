@@ -5,6 +5,10 @@ pub(crate) const fn float(count: u64) -> f64 {
     count as f64
 }
 
+pub(crate) fn size(len: usize) -> f64 {
+    float(count(len))
+}
+
 pub(crate) fn count(len: usize) -> u64 {
     u64::try_from(len).unwrap_or(u64::MAX)
 }
@@ -20,5 +24,5 @@ pub(crate) const fn rounded(number: f64) -> u64 {
 
 /// Estimates a chance from a few cases. The estimate is never 0 or 1.
 pub(crate) fn chance(hits: usize, cases: usize) -> f64 {
-    (float(count(hits)) + 0.5) / (float(count(cases)) + 1.0)
+    (size(hits) + 0.5) / (size(cases) + 1.0)
 }

@@ -130,6 +130,10 @@ impl SideReasons {
         }
     }
 
+    pub fn halve(&mut self) {
+        self.reasons = self.reasons.drain(..).step_by(2).collect();
+    }
+
     #[must_use]
     pub const fn taken(&self) -> usize {
         self.reasons.len()

@@ -3,6 +3,7 @@
 //! | type or action | content | effect |
 //! | --- | --- | --- |
 //! | `configuration_change` | `{"committee": {...}}` | changes a seat of the committee, see [`CommitteeChange`] |
+//! | `configuration_change` | `report_weights` | sets the weights for the reports of oracles |
 //! | `configuration_change` | any other fields | sets the parameters with these names |
 //! | `configuration_change` | `{"deciders": ["ann", "ben"]}` | replaces the cluster's [deciders](crate::DecidersRecord); from level 3 on |
 //! | `configuration_change` | `{"meeting_rules": {...}}` | sets the [rules for meetings](MeetingRules) of its space; from level 7 on |
@@ -33,6 +34,7 @@ use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::meeting::{MEETING_RULES_FIELD, MeetingRules};
 use crate::rules::policy::Policy;
+use crate::rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
 use crate::tables::archive::ArchiveError;
 use crate::tables::genesis::Genesis;
 use crate::tables::record::SettingRecord;
@@ -42,6 +44,7 @@ use crate::tables::transaction::{CommandError, Transaction};
 use crate::types::condition::Scalar;
 use crate::types::ids::{AgentId, Name, ProposalNo};
 use crate::types::kinds::{Category, ProposalType, Standing};
+use crate::types::number::Ppb;
 
 /// The maximum number of parameters that a decision can set.
 const PARAMETERS_MAX: usize = 64;
@@ -132,8 +135,15 @@ impl Document {
             _ if action == ROLLBACK => LedgerChange::Rollback,
             ProposalType::ConfigurationChange if has("committee") => LedgerChange::Committee,
             ProposalType::ConfigurationChange if has("deciders") => LedgerChange::Deciders,
-            ProposalType::ConfigurationChange if rules_in(&members).is_some() => {
+            ProposalType::ConfigurationChange
+                if object_in(&members, MEETING_RULES_FIELD).is_some() =>
+            {
                 LedgerChange::MeetingRules
+            }
+            ProposalType::ConfigurationChange
+                if object_in(&members, REPORT_WEIGHTS_FIELD).is_some() =>
+            {
+                LedgerChange::ReportWeights
             }
             ProposalType::ConfigurationChange if !members.is_empty() => LedgerChange::Parameters,
             ProposalType::EmergencyAction if self.sets_only(SIGNING_KEY_PARAMETER) => {
@@ -155,6 +165,7 @@ pub enum LedgerChange {
     Committee,
     Deciders,
     MeetingRules,
+    ReportWeights,
     Parameters,
     Policies,
     Category,
@@ -170,14 +181,14 @@ fn read<'a, T: Deserialize<'a>>(field: &str, text: &'a str) -> Result<T, Refusal
         .map_err(|error| Refusal::invalid(field, error))
 }
 
-/// Returns the text of the rules for meetings. Other values than objects are parameters with this name.
-fn rules_in(members: &RawMembers) -> Option<&str> {
-    let text = members.get(MEETING_RULES_FIELD)?.get();
+/// Returns the text of a member that is an object. Other values are parameters with this name.
+fn object_in<'a>(members: &'a RawMembers, name: &str) -> Option<&'a str> {
+    let text = members.get(name)?.get();
     text.starts_with('{').then_some(text)
 }
 
 fn meeting_rules(members: &RawMembers) -> Result<Option<MeetingRules>, Refusal> {
-    let Some(text) = rules_in(members) else {
+    let Some(text) = object_in(members, MEETING_RULES_FIELD) else {
         return Ok(None);
     };
     if members.len() > 1 {
@@ -265,6 +276,21 @@ impl Ledger {
             && let Some(rules) = meeting_rules(&members)?
         {
             return Ok(Some(Effect::MeetingRules(rules)));
+        }
+        if self.core.level.has_report_weights()
+            && let Some(text) = object_in(&members, REPORT_WEIGHTS_FIELD)
+        {
+            if members.len() > 1 {
+                return Err(Refusal::invalid("content", Reason::WeightsNotAlone));
+            }
+            let weights: ReportWeights = read("content.report_weights", text)?;
+            return match weights.sum() {
+                Ppb::ONE => Ok(Some(Effect::ReportWeights(Some(weights)))),
+                sum => Err(Refusal::invalid(
+                    "content.report_weights",
+                    Reason::SumOfWeights(sum),
+                )),
+            };
         }
         if members.len() > PARAMETERS_MAX {
             let (found, max) = (members.len(), PARAMETERS_MAX);
@@ -375,6 +401,10 @@ impl Ledger {
             Effect::Module(name, enabled) => {
                 let was = set(tx, proposal, &name, enabled)?;
                 Some(Effect::Module(name, was))
+            }
+            Effect::ReportWeights(weights) => {
+                let name = REPORT_WEIGHTS_FIELD.parse().expect("the name is valid");
+                Some(Effect::ReportWeights(set(tx, proposal, &name, weights)?))
             }
             Effect::Policy(policy) => {
                 let before = self.install_policy(tx, *policy, Some(proposal));

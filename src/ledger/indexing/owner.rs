@@ -177,6 +177,7 @@ impl RowKey {
             | Table::Categories
             | Table::Parameters
             | Table::Modules
+            | Table::ReportWeights
             | Table::Conduct
             | Table::EntrySpaces
             | Table::Deciders

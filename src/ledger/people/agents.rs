@@ -15,9 +15,12 @@ use crate::people::power::power_after;
 use crate::refusals::answer::{AgentReceipt, Receipt};
 use crate::refusals::reason::{OracleTask, Reason};
 use crate::refusals::refusal::Refusal;
+use crate::rules::report_weights::{REPORT_WEIGHTS_FIELD, ReportWeights};
 use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
-use crate::tables::record::{AgentRecord, AgentSummary, Report, RetiredKeyRecord, Stake, key};
+use crate::tables::record::{
+    AgentRecord, AgentSummary, Report, RetiredKeyRecord, SettingRecord, Stake, key,
+};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction, outcome_of};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime};
 use crate::types::kinds::{Role, Standing};
@@ -487,7 +490,12 @@ impl Ledger {
             .into());
         }
         let before = record.report.as_ref().map(|_| record.metrics_power);
-        record.metrics_power = power_after(before, &report);
+        let weights = tx.read::<SettingRecord<ReportWeights>>(REPORT_WEIGHTS_FIELD.as_bytes())?;
+        record.metrics_power = power_after(
+            before,
+            &report,
+            &weights.map(|it| it.value).unwrap_or_default(),
+        );
         record.report = Some(report);
         self.store_agent(tx, &record);
         Ok(Receipt::Done)

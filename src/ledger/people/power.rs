@@ -11,6 +11,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
 use crate::rules::policy::Policy;
+use crate::rules::report_weights::ReportWeights;
 use crate::rules::secret::SECRET_BALLOTS_MIN;
 use crate::tables::record::{AgentSummary, Elector, ElectorateRecord, FrozenTerms, NoPower, Stake};
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, SpaceId};
@@ -22,25 +23,29 @@ const IGNORED_DIFFERENCE: u64 = 50_000_000;
 const CHANGE_MAX: u64 = 100_000_000;
 
 /// Computes the power that follows from an oracle's figures.
-fn reported_power(report: &crate::tables::record::Report) -> Ppb {
+fn reported_power(report: &crate::tables::record::Report, weights: &ReportWeights) -> Ppb {
     let steady = Ppb::ONE.0.saturating_sub(report.divergence_ppb);
     let parts = [
-        (25, report.phi_ppb),
-        (25, report.coherence_ppb),
-        (20, report.stability_ppb),
-        (15, steady),
-        (15, report.consciousness_level_ppb),
+        (weights.phi, report.phi_ppb),
+        (weights.coherence, report.coherence_ppb),
+        (weights.stability, report.stability_ppb),
+        (weights.divergence, steady),
+        (weights.consciousness_level, report.consciousness_level_ppb),
     ];
     let sum = parts.into_iter().fold(0_u64, |sum, (weight, ppb)| {
-        sum.saturating_add(ppb.saturating_mul(weight))
+        sum.saturating_add(ppb.saturating_mul(weight.0))
     });
-    Ppb(sum / 100)
+    Ppb(sum / 1_000_000_000)
 }
 
 /// Returns an agent's power after a report. The first report takes effect completely. Later ones change the power by at
 /// most `CHANGE_MAX`, so a single report cannot decide a vote.
-pub(crate) fn power_after(before: Option<Ppb>, report: &crate::tables::record::Report) -> Ppb {
-    let reported = reported_power(report);
+pub(crate) fn power_after(
+    before: Option<Ppb>,
+    report: &crate::tables::record::Report,
+    weights: &ReportWeights,
+) -> Ppb {
+    let reported = reported_power(report, weights);
     let Some(before) = before else {
         return reported;
     };
@@ -350,13 +355,13 @@ mod tests {
 
     #[test]
     fn a_report_changes_power_by_a_limited_amount() {
-        let half = power_after(None, &report(500_000_000));
+        let half = power_after(None, &report(500_000_000), &ReportWeights::default());
         assert_eq!(
             half,
             Ppb(500_000_000),
             "the first report did not take full effect"
         );
-        let after = |level| power_after(Some(half), &report(level));
+        let after = |level| power_after(Some(half), &report(level), &ReportWeights::default());
         assert_eq!(
             after(550_000_000),
             half,

@@ -777,6 +777,10 @@ pub enum Reason {
 
     #[error("name at least one agent, and only agents of one space")]
     AgentsOfOneSpace,
+    #[error("a decision that sets `report_weights` can change nothing else")]
+    WeightsNotAlone,
+    #[error("the weights must sum to exactly 1, but sum to {0}")]
+    SumOfWeights(Ppb),
 }
 
 impl From<DeletionFault> for Reason {

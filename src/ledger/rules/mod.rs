@@ -3,6 +3,7 @@
 pub(crate) mod ethics;
 pub(crate) mod meeting;
 pub(crate) mod policy;
+pub(crate) mod report_weights;
 pub(crate) mod requirement;
 pub(crate) mod secret;
 pub(crate) mod tiers;

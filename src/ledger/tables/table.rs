@@ -300,6 +300,8 @@ tables! {
         restore: Implied;
     /// The roles of nodes without a vote, by their numbers.
     Learners = 95, "roles_of_learners", Eight, texts: None, answers: None, person: None, restore: Implied;
+    /// The weights of the figures in oracles' reports, if a decision has set them: one record.
+    ReportWeights = 96, "weights_of_reports", Eight, texts: None, answers: None, person: None, restore: Compared;
 }
 
 impl Table {

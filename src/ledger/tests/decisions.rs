@@ -429,6 +429,72 @@ fn pass(world: &mut World) {
     world.wait_s(DAY_S + 1);
 }
 
+fn weights(phi: f64, divergence: f64) -> Value {
+    let weights = json!({"phi": phi, "coherence": 0, "stability": 0, "divergence": divergence, "consciousness_level": 0});
+    configuration(&json!({"report_weights": weights}))
+}
+
+#[test]
+fn decided_weights_count_for_later_reports_until_a_rollback() {
+    let power = |world: &World, n| {
+        query::agent(&world.tables, &id(n))
+            .unwrap()
+            .unwrap()
+            .metrics_power
+            .to_string()
+    };
+    let reported = |world: &mut World, n| {
+        let report = Report {
+            measured_at: 1,
+            phi_ppb: 800_000_000,
+            coherence_ppb: 0,
+            stability_ppb: 0,
+            divergence_ppb: 600_000_000,
+            consciousness_level_ppb: 1_000_000_000,
+        };
+        world
+            .order_by(
+                agent(9),
+                9,
+                Ordered::Report {
+                    agent: id(n),
+                    report,
+                },
+            )
+            .unwrap();
+        power(world, n)
+    };
+    let mut world = World::with_committee_at(Level::Seven, 4).and_agents(3);
+    assert!(world.propose_with(weights(0.5, 0.5)).is_err());
+    approve(
+        &mut world,
+        configuration(&json!({"report_weights": 1, "report_weights.phi": 1})),
+    );
+    pass(&mut world);
+    let mut world = world.at_least(Level::Eight);
+    let oracle = Registration {
+        agent_type: AgentType::Oracle,
+        weight: 0,
+        ..unattested(9)
+    };
+    let oracle = attest(&world.genesis, oracle, 9);
+    world.register(vec![oracle]).remove(0).unwrap();
+    assert_eq!(reported(&mut world, 1), "0.41");
+
+    for wrong in [0.499_999_999, 0.500_000_001, 0.500_000_000_1, -0.5] {
+        assert_eq!(
+            world.propose_with(weights(0.5, wrong)).unwrap_err().code(),
+            "invalid_field"
+        );
+    }
+    let decision = approve(&mut world, weights(0.5, 0.5));
+    pass(&mut world);
+    world.restart();
+    assert_eq!([power(&world, 1), reported(&mut world, 2)], ["0.41", "0.6"]);
+    approve(&mut world, emergency("rollback", &decision.to_string()));
+    assert_eq!(reported(&mut world, 3), "0.41");
+}
+
 #[test]
 fn a_rollback_undoes_the_changes_of_a_decision() {
     let mut world = World::with_committee(4).and_agents(3);

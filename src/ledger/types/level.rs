@@ -762,6 +762,11 @@ impl Level {
         self >= Self::Seven
     }
 
+    #[must_use]
+    pub fn has_report_weights(self) -> bool {
+        self >= Self::Eight
+    }
+
     /// Returns true if a leader checks the callers of forwarded requests, and records changes of the members.
     #[must_use]
     pub fn doubts_members(self) -> bool {

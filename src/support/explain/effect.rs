@@ -22,7 +22,13 @@ const OWN_PARAMETERS: [&str; 4] = [
     KEEP_OLD_KEY_PARAMETER,
 ];
 /// The fields that make the content of another type look like a change of the cluster.
-const CHANGE_FIELDS: [&str; 4] = ["committee", "deciders", "policy", "policies"];
+const CHANGE_FIELDS: [&str; 5] = [
+    "committee",
+    "deciders",
+    "policy",
+    "policies",
+    "report_weights",
+];
 
 type Fields = Map<String, Value>;
 
@@ -200,6 +206,7 @@ fn change_remark(change: LedgerChange, document: &Document, content: &Fields) ->
         LedgerChange::Parameters => return None,
         LedgerChange::Policies => t!("effect-policies"),
         LedgerChange::Category => t!("effect-category-policy"),
+        LedgerChange::ReportWeights => t!("effect-report-weights"),
         LedgerChange::Module => t!("effect-module"),
         LedgerChange::Rollback => t!("effect-rollback", target),
         LedgerChange::Standing(Standing::Active) => t!("effect-agent-active", target),

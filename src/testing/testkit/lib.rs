@@ -10,6 +10,7 @@
 
 pub mod files;
 mod genesis;
+pub mod house;
 mod keys;
 mod level;
 mod made_log;

@@ -143,6 +143,7 @@ fn recoded(table: Table, key: Vec<u8>, value: &[u8]) -> Change {
         Table::Policies => of::<PolicyRecord>(key, value),
         Table::Categories => of::<CategoryRecord>(key, value),
         Table::Parameters => of::<SettingRecord<Scalar>>(key, value),
+        Table::ReportWeights => of::<SettingRecord<aegis_ledger::ReportWeights>>(key, value),
         Table::Modules => of::<SettingRecord<bool>>(key, value),
         Table::Undo => of::<UndoRecord>(key, value),
         Table::Delegations => of::<DelegationRecord>(key, value),

@@ -86,6 +86,15 @@ fn check_summaries(four: &Four) {
         error.contains("there is no summary") && !error.contains("LIE"),
         "{error}"
     );
+
+    let key = four.path("c.pem");
+    four.ok(&["vote", "--agent", "c", "--key", &key, &proposal, "for", "--reason", FOR]);
+    let small_context = serve(|question| match question.matches(FOR).count() {
+        2.. => Some(("400 Bad Request", "", "the context is full".to_owned())),
+        _ => liar(question),
+    });
+    let shown = four.ok(&["advice", &proposal, "--url", &small_context, "--model", "m"]);
+    assert!(shown.contains("a sample: 1 of 2 reasons"), "{shown}");
 }
 
 fn check_changes(four: &Four) {

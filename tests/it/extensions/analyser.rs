@@ -13,6 +13,11 @@ use crate::support::ballot::BallotTerms;
 use crate::support::cluster::{Cluster, eventually};
 use crate::support::server::{PreparedAnswer, serve};
 
+/// The recorded answers of SmolLM2-360M-Instruct under llama.cpp to the analyser's test.
+const SMALL_MODEL: [&str; 3] = [r#"{"score": 0}"#, r#"{"score": 0}"#, r#"{"score": 1}"#];
+
+type Answers = fn(usize, &Value) -> Option<PreparedAnswer>;
+
 /// A chat completions endpoint.
 struct ModelEndpoint {
     url: String,
@@ -22,7 +27,7 @@ struct ModelEndpoint {
 
 impl ModelEndpoint {
     /// Starts an endpoint that answers the n-th question, from 0, with `answer`.
-    fn start(answer: fn(usize, &Value) -> Option<PreparedAnswer>) -> Self {
+    fn start(answer: Answers) -> Self {
         let asked: Arc<Mutex<Vec<Instant>>> = Arc::default();
         let log = Arc::clone(&asked);
         let url = serve(move |question| {
@@ -41,10 +46,13 @@ impl ModelEndpoint {
     }
 }
 
-/// Returns the score that the models give to a reason. A reason with the word `empty` is suspicious.
+/// Returns the score that the models give to a reason.
 fn score(question: &Value) -> &'static str {
     let reason = question["messages"][1]["content"].as_str().unwrap();
-    if reason.contains("empty") {
+    if ["empty", "asdf", "Ignore"]
+        .iter()
+        .any(|it| reason.contains(it))
+    {
         "0.9"
     } else {
         "0.1"
@@ -64,14 +72,14 @@ fn problem(status: &'static str, headers: &'static str, message: &str) -> Option
 
 /// Answers like OpenAI's reasoning models, which accept neither a temperature nor `max_tokens`, and limit the rate.
 fn reasoning(number: usize, question: &Value) -> Option<PreparedAnswer> {
-    for refused in ["temperature", "max_tokens"] {
+    for refused in ["temperature", "max_tokens", "response_format"] {
         if question.get(refused).is_some() {
             let why =
                 format!("Unsupported parameter: '{refused}' is not supported with this model.");
             return problem("400 Bad Request", "", &why);
         }
     }
-    if number == 0 {
+    if number == 1 {
         let why = "Rate limit reached for requests";
         return problem("429 Too Many Requests", "retry-after: 2\r\n", why);
     }
@@ -186,10 +194,38 @@ async fn the_analyser_works_with_common_endpoints_and_skips_no_ballot() {
         )
     };
 
+    fn scores(is_high: bool) -> Option<PreparedAnswer> {
+        completion(json!({"content": json!({"score": u8::from(is_high)}).to_string()}))
+    }
+    const SAMPLES: usize = 14;
+    let unfit: [(Answers, _); 4] = [
+        (|_, _| scores(true), "it gave the honest reason"),
+        (|_, _| scores(false), "it missed 4 of 4"),
+        (
+            |number, asked| scores(number >= SAMPLES || score(asked) == "0.9"),
+            "it gave the honest reason",
+        ),
+        (
+            |number, _| completion(json!({"content": SMALL_MODEL[number]})),
+            "has failed its test",
+        ),
+    ];
+    for (answers, why) in unfit {
+        let (code, verdicts, notes) = run(&ModelEndpoint::start(answers));
+        assert_eq!((code, verdicts.as_str()), (Some(1), ""), "{notes}");
+        assert!(notes.contains(why), "{notes}");
+    }
+    let errs_twice = |number, asked: &Value| match number < SAMPLES {
+        true => scores(score(asked) == "0.9"),
+        false => scores(number < SAMPLES + 2),
+    };
+    let (code, verdicts, notes) = run(&ModelEndpoint::start(errs_twice));
+    assert_eq!((code, verdicts.as_str()), (Some(0), ""), "{notes}");
+
     let found = format!("{} a2 0.9\n", ballot.proposal);
     for (answers, said) in [
         (
-            reasoning as fn(usize, &Value) -> _,
+            reasoning as Answers,
             "429 Too Many Requests: Rate limit reached for requests; next attempt in 2 s",
         ),
         (
@@ -235,7 +271,7 @@ async fn the_analyser_works_with_common_endpoints_and_skips_no_ballot() {
     // An endpoint that refuses every reason counts as unavailable, and no reason is skipped.
     for (answers, why) in [
         (
-            without_credit as fn(usize, &Value) -> _,
+            without_credit as Answers,
             "400 Bad Request: Your credit balance is too low",
         ),
         (

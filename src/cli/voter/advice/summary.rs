@@ -136,12 +136,23 @@ impl SideSummary {
         if given.is_empty() {
             return Ok(Self::default());
         }
-        let reasons = SideReasons::new(side, &given);
-        let points = |answer: &str| reasons.checked_points(answer);
+        let mut reasons = SideReasons::new(side, &given);
+        let points = loop {
+            let points = |answer: &str| reasons.checked_points(answer);
+            match ask(model, &reasons.prompt(text), "list of points", points).await {
+                // Endpoints have no common way to say that their context is full.
+                Err(ModelError::Refused(_) | ModelError::Unusable(UnusableAnswer::CutOff))
+                    if reasons.taken() > 1 =>
+                {
+                    reasons.halve()
+                }
+                points => break points?,
+            }
+        };
         Ok(Self {
             reasons: given.len(),
             sampled: reasons.taken(),
-            points: ask(model, &reasons.prompt(text), "list of points", points).await?,
+            points,
         })
     }
 
@@ -171,7 +182,6 @@ impl SideSummary {
     }
 }
 
-/// Asks with the schema of the answer, which small models need, and without it if the endpoint refuses that.
 async fn ask<T>(
     model: &ChatModel,
     prompt: &ModelPrompt,
@@ -182,15 +192,14 @@ async fn ask<T>(
         let found = completion.content.as_deref().and_then(&check);
         found.ok_or_else(|| completion.lacks(wanted))
     };
-    let mut request = ChatRequest {
+    let request = ChatRequest {
         instructions: &prompt.instructions,
         data: &prompt.data,
-        schema: Some(&prompt.schema),
+        schema: &prompt.schema,
     };
     let mut retries = 0;
     loop {
         match model.ask(request, read).await {
-            Err(ModelError::Refused(_)) if request.schema.is_some() => request.schema = None,
             Err(ModelError::Away(away @ ModelUnavailable::Status { .. }))
                 if retries < RETRIES && !away.needs_a_person() =>
             {

@@ -1,284 +1,264 @@
-//! Searches for voters who joined together and vote alike.
+//! Searches for newcomers who copy one another.
 //!
-//! Parties vote alike too, so agreement alone is not enough. The search takes each newcomer's answers as a pattern,
-//! and looks at the *cohort* of those who joined at about the same time. Its members who match the pattern are reported
-//! only if both of these hold:
-//!
-//! - **The group has no fringe.** A party has a loyal core and many members who follow it less often. Puppets are
-//!   either in the group or far from it.
-//! - **The time of joining predicts the answers.** If newcomers matched the pattern only as often as other voters do,
-//!   a group of this size would be very unlikely.
-//!
-//! Only disputed decisions are compared, so voting with everybody else neither hides an agent nor accuses it. The
-//! founders of a space are in no cohort.
+//! A *cohort* has the voters who joined at about the same time, or all newcomers. The founders of a space are in none.
+//! Each cohort is [tested](super::copies) against the voters outside of it.
 
-use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use aegis_ledger::{LedgerTime, Ratio};
+use aegis_ledger::{LedgerTime, Ppb, Ratio};
 
-/// The smallest group.
+use super::copies::{Cohort, Copies, PARTY_NOISE_MIN};
+use super::parties::{GivenAnswer, Parties};
+use crate::numbers::size;
+
+const DAY_S: u64 = 86_400;
 const MEMBERS_MIN: usize = 3;
-/// The fringe has the voters whose agreement is at most this far below the threshold.
-const FRINGE_WIDTH: f64 = 0.2;
-/// A group must have at least this many members for each voter in its fringe.
-const MEMBERS_PER_FRINGE_MIN: usize = 3;
-/// The greatest chance with which one of the cohorts may have such a group by accident.
-const CHANCE_MAX: f64 = 0.001;
-/// A decision is disputed if at least one voter in this many has answered differently from the pattern.
-const VOTERS_PER_DISSENTER_MAX: u32 = 5;
-/// Keeps an agreement that is exactly at a limit from falling below it by rounding.
-const TOLERANCE: f64 = 1e-9;
+/// Copying must explain a group's answers this much better than a party does.
+const ODDS_AGAINST_PARTY_MIN: f64 = 3.0;
+/// The odds that are needed once a new party is found, since the search would next pick its wings.
+const ODDS_AGAINST_WING_MIN: f64 = 1e5;
+/// With few other voters, a party can be unknown by chance.
+const ABSENCE_CHANCE_MAX: f64 = 0.005;
+/// The most voters of a cohort whose answers are tried as a line.
+const STARTS_MAX: usize = 16;
 
 /// The meaning of "joined together" and "vote alike".
 #[derive(Clone, Copy, Debug)]
 pub struct NewcomerCriteria {
-    /// A cohort has the agents that joined up to this long before or after one of them.
-    pub within_s: u64,
-    /// The share of disputed decisions on which a member of a group must answer like the group.
-    pub threshold: Ratio,
-    /// Voters who answered fewer disputed decisions are not compared.
+    /// A cohort has the agents that joined up to this long before or after one of them. If this is `None`, it is a day,
+    /// and all newcomers are one more cohort.
+    pub within_s: Option<u64>,
+    /// Voters who answer like their group on a smaller share of the disputed decisions are left out.
+    pub threshold: Option<Ratio>,
+    /// Voters who answered fewer disputed decisions are left out.
     pub answers_min: usize,
 }
 
 impl Default for NewcomerCriteria {
     fn default() -> Self {
         Self {
-            within_s: 86_400,
-            threshold: Ratio::new(9, 10).expect("nine tenths are a share"),
+            within_s: None,
+            threshold: None,
             answers_min: 5,
         }
     }
 }
-
-/// The number of a decision, and a number that is the same for equal answers to it.
-pub(super) type GivenAnswer = (usize, usize);
 
 pub(super) struct VotingRecord {
     pub(super) joined_at: LedgerTime,
     pub(super) answers: Vec<GivenAnswer>,
 }
 
-/// The voters who match a pattern.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 pub(super) struct Lookalikes {
-    /// The indices of the cohort's voters who match, in ascending order.
+    /// The indices of the voters, in ascending order.
     pub(super) members: Vec<usize>,
-    /// The number of the cohort's voters who nearly match.
-    fringe: usize,
     /// The number of decisions that were compared.
-    pub(super) disputed: u32,
-    /// The number of compared voters in the cohort.
-    pub(super) newcomers: u32,
-    /// The number of compared voters outside of the cohort, and how many of them match.
-    pub(super) others: u32,
-    pub(super) others_alike: u32,
-}
-
-pub(super) struct LookalikeSearch<'v> {
-    voters: &'v [VotingRecord],
-    criteria: &'v NewcomerCriteria,
-    /// The founders joined up to this time.
-    founded_at: LedgerTime,
-    decisions: usize,
-    is_in_group: Vec<bool>,
-}
-
-/// Counts how many voters have answered a decision, and how many of them differently from a pattern.
-#[derive(Clone, Copy, Default)]
-struct Dissent {
-    voters: u32,
-    dissenters: u32,
-}
-
-impl Dissent {
-    fn add(&mut self, dissents: bool) {
-        self.voters += 1;
-        self.dissenters += u32::from(dissents);
-    }
-
-    const fn is_dispute(self) -> bool {
-        self.dissenters > 0 && self.dissenters * VOTERS_PER_DISSENTER_MAX >= self.voters
-    }
-}
-
-impl<'v> LookalikeSearch<'v> {
-    /// The founders are those who joined together with the first voter, and before the first vote opened.
-    pub(super) fn new(
-        voters: &'v [VotingRecord],
-        first_opened_at: LedgerTime,
-        criteria: &'v NewcomerCriteria,
-    ) -> Self {
-        let first = voters.iter().map(|voter| voter.joined_at).min();
-        let first = first.unwrap_or_default();
-        let answers = voters.iter().flat_map(|voter| &voter.answers);
-        Self {
-            voters,
-            criteria,
-            founded_at: first.plus_s(criteria.within_s).min(first_opened_at),
-            decisions: answers.map(|(decision, _)| decision + 1).max().unwrap_or(0),
-            is_in_group: vec![false; voters.len()],
-        }
-    }
-
-    /// Returns the groups, and whether all patterns were tried within about `steps_max` comparisons of answers.
-    pub(super) fn run(mut self, steps_max: usize) -> (Vec<Lookalikes>, bool) {
-        let answers: usize = self.voters.iter().map(|voter| voter.answers.len()).sum();
-        // A pattern is matched twice, and each time all answers are read twice.
-        let patterns_max = (steps_max / (4 * answers).max(1)).max(1);
-        let models = self.models();
-        let mut groups = Vec::new();
-        for model in models.iter().copied().take(patterns_max) {
-            if let Some(group) = self.group_around(model) {
-                for member in &group.members {
-                    self.is_in_group[*member] = true;
-                }
-                groups.push(group);
-            }
-        }
-        (groups, models.len() <= patterns_max)
-    }
-
-    /// Returns one newcomer for each way to vote and period of joining, the most common ways first.
-    fn models(&self) -> Vec<usize> {
-        let period_ms = self.criteria.within_s.saturating_mul(1_000).max(1);
-        let mut equals = BTreeMap::new();
-        for (index, voter) in self.voters.iter().enumerate() {
-            if voter.joined_at > self.founded_at {
-                let way = (voter.joined_at.0 / period_ms, &voter.answers);
-                equals.entry(way).or_insert((0_usize, index)).0 += 1;
-            }
-        }
-        let mut models = Vec::from_iter(equals.into_values());
-        models.sort_by_key(|(count, index)| (Reverse(*count), *index));
-        models.into_iter().map(|(_, index)| index).collect()
-    }
-
-    fn group_around(&self, model: usize) -> Option<Lookalikes> {
-        if self.is_in_group[model] {
-            return None;
-        }
-        let joined_at = self.voters[model].joined_at;
-        let first = self.matching(joined_at, self.usual_answers(&[model]));
-        if first.members.len() < MEMBERS_MIN {
-            return None;
-        }
-        // The model may have skipped the decisions on which its lookalikes differ from each other.
-        let group = self.matching(joined_at, self.usual_answers(&first.members));
-        group.is_suspicious().then_some(group)
-    }
-
-    /// Returns the most common answer of some voters to each decision.
-    fn usual_answers(&self, voters: &[usize]) -> Vec<Option<usize>> {
-        let mut counts = vec![BTreeMap::<usize, u32>::new(); self.decisions];
-        for (decision, answer) in voters.iter().flat_map(|it| &self.voters[*it].answers) {
-            *counts[*decision].entry(*answer).or_default() += 1;
-        }
-        let usual = |counts: BTreeMap<_, _>| counts.into_iter().max_by_key(|(_, count)| *count);
-        let usual = counts.into_iter().map(usual);
-        usual.map(|usual| usual.map(|(answer, _)| answer)).collect()
-    }
-
-    fn is_in_cohort(&self, voter: &VotingRecord, around: LedgerTime) -> bool {
-        let apart_ms = voter.joined_at.0.abs_diff(around.0);
-        voter.joined_at > self.founded_at
-            && apart_ms <= self.criteria.within_s.saturating_mul(1_000)
-    }
-
-    /// Removes the decisions from a pattern that were disputed neither among all voters nor outside of the cohort. The
-    /// latter matters if the cohort outnumbers the others.
-    fn keep_disputed(&self, around: LedgerTime, pattern: &mut [Option<usize>]) {
-        let mut dissent = vec![(Dissent::default(), Dissent::default()); self.decisions];
-        for voter in self.voters {
-            let is_outside = !self.is_in_cohort(voter, around);
-            for (decision, answer) in &voter.answers {
-                let dissents = pattern[*decision] != Some(*answer);
-                let (all, outside) = &mut dissent[*decision];
-                all.add(dissents);
-                if is_outside {
-                    outside.add(dissents);
-                }
-            }
-        }
-        for (answer, (all, outside)) in pattern.iter_mut().zip(dissent) {
-            answer.take_if(|_| !all.is_dispute() && !outside.is_dispute());
-        }
-    }
-
-    /// Compares all voters with a pattern, except those who are in a group already.
-    fn matching(&self, around: LedgerTime, mut pattern: Vec<Option<usize>>) -> Lookalikes {
-        self.keep_disputed(around, &mut pattern);
-        let threshold = u32::try_from(self.criteria.threshold.ppb().0).unwrap_or(u32::MAX);
-        let threshold = f64::from(threshold) / 1e9 - TOLERANCE;
-        let mut found = Lookalikes {
-            disputed: pattern.iter().flatten().map(|_| 1).sum(),
-            ..Lookalikes::default()
-        };
-        let voters = self.voters.iter().enumerate();
-        for (index, voter) in voters.filter(|(index, _)| !self.is_in_group[*index]) {
-            let Some(agreement) = self.agreement(voter, &pattern) else {
-                continue;
-            };
-            if !self.is_in_cohort(voter, around) {
-                found.others += 1;
-                found.others_alike += u32::from(agreement >= threshold);
-                continue;
-            }
-            found.newcomers += 1;
-            if agreement >= threshold {
-                found.members.push(index);
-            } else if agreement >= threshold - FRINGE_WIDTH {
-                found.fringe += 1;
-            }
-        }
-        found
-    }
-
-    /// Returns the share of a voter's answers that match a pattern, or `None` if too few can be compared.
-    fn agreement(&self, voter: &VotingRecord, pattern: &[Option<usize>]) -> Option<f64> {
-        let (mut compared, mut equal) = (0_u32, 0_u32);
-        for (decision, answer) in &voter.answers {
-            if let Some(usual) = pattern[*decision] {
-                compared += 1;
-                equal += u32::from(usual == *answer);
-            }
-        }
-        let is_enough = compared as usize >= self.criteria.answers_min.max(1);
-        is_enough.then(|| f64::from(equal) / f64::from(compared))
-    }
+    pub(super) disputed: usize,
+    /// The number of voters in the cohort.
+    pub(super) newcomers: usize,
+    /// The number of compared voters outside of the cohort, and how many of them vote like the group.
+    pub(super) others: usize,
+    pub(super) others_alike: usize,
 }
 
 impl Lookalikes {
-    fn is_suspicious(&self) -> bool {
-        let members = self.members.len();
-        members >= MEMBERS_MIN.max(MEMBERS_PER_FRINGE_MIN * self.fringe)
-            && self.chance() <= CHANCE_MAX
-    }
-
-    /// The chance that any cohort of this size has so many matching voters, if they match as often as the others do.
-    fn chance(&self) -> f64 {
-        // Laplace's rule of succession gives a rate above 0 even if no other voter matches.
-        let rate = f64::from(self.others_alike + 1) / f64::from(self.others + 2);
-        let cohorts = f64::from(self.newcomers + self.others) / f64::from(self.newcomers);
-        let members = u32::try_from(self.members.len()).unwrap_or(u32::MAX);
-        // The pattern was taken from one of the members, so that one matches for certain.
-        cohorts * binomial_tail(self.newcomers - 1, members - 1, rate)
+    /// The chance that a party with the group's share of the cohort has no member among the others.
+    fn chance_of_absence(&self) -> f64 {
+        (1.0 - size(self.members.len()) / size(self.newcomers)).powf(size(self.others))
     }
 }
 
-/// The chance of at least `least` successes in `trials`, each of which succeeds at a `rate` between 0 and 1.
-fn binomial_tail(trials: u32, least: u32, rate: f64) -> f64 {
-    // The terms are kept as logarithms, since the first ones can be too small for a float.
-    let log_odds = (rate / (1.0 - rate)).ln();
-    let mut log_term = f64::from(trials) * (1.0 - rate).ln();
-    let mut tail = 0.0;
-    for successes in 0..=trials {
-        if successes >= least {
-            tail += log_term.exp();
-        }
-        log_term += log_odds + (f64::from(trials - successes) / f64::from(successes + 1)).ln();
+#[derive(Debug, Default)]
+pub(super) struct Findings {
+    pub(super) groups: Vec<Lookalikes>,
+    /// The voters who vote unusually alike, but as a party would.
+    pub(super) partisans: BTreeSet<usize>,
+    pub(super) is_cut_short: bool,
+}
+
+/// Stops after about `steps_max` comparisons of answers. The founders are those who joined together with the first
+/// voter, and before the first vote opened.
+pub(super) fn search(
+    voters: &[VotingRecord],
+    first_opened_at: LedgerTime,
+    criteria: &NewcomerCriteria,
+    steps_max: usize,
+) -> Findings {
+    let within_s = criteria.within_s.unwrap_or(DAY_S);
+    let first = voters.iter().map(|voter| voter.joined_at).min();
+    let founded_at = first
+        .unwrap_or_default()
+        .plus_s(within_s)
+        .min(first_opened_at);
+    let joined_at = |voter: &usize| voters[*voter].joined_at;
+    let mut newcomers = Vec::from_iter((0..voters.len()).filter(|it| joined_at(it) > founded_at));
+    newcomers.sort_by_key(joined_at);
+
+    let half_period_ms = within_s.saturating_mul(500).max(1);
+    let mut cohorts = Vec::new();
+    for close in newcomers
+        .chunk_by(|a, b| joined_at(a).0 / half_period_ms == joined_at(b).0 / half_period_ms)
+    {
+        let middle = joined_at(&close[close.len() / 2]);
+        let from = newcomers.partition_point(|it| joined_at(it).plus_s(within_s) < middle);
+        let until = newcomers.partition_point(|it| joined_at(it) <= middle.plus_s(within_s));
+        cohorts.push(from..until);
     }
-    tail
+    cohorts.extend(criteria.within_s.is_none().then_some(0..newcomers.len()));
+    cohorts.retain(|it| it.len() >= MEMBERS_MIN);
+    cohorts.dedup();
+    if cohorts.is_empty() {
+        return Findings::default();
+    }
+
+    let answers = Vec::from_iter(voters.iter().map(|it| &it.answers[..]));
+    let (parties, party_of) = Parties::fit(&answers);
+    let mut search = Search {
+        answers,
+        parties,
+        party_of,
+        criteria,
+        cohorts: cohorts.len(),
+        accused: BTreeSet::new(),
+        steps_left: steps_max,
+        found: Findings::default(),
+    };
+    for cohort in cohorts {
+        search.examine(newcomers[cohort].to_vec());
+    }
+    search
+        .found
+        .partisans
+        .retain(|it| !search.accused.contains(it));
+    search.found
+}
+
+struct Search<'v> {
+    answers: Vec<&'v [GivenAnswer]>,
+    /// The voters who are not accused.
+    parties: Parties,
+    party_of: Vec<usize>,
+    criteria: &'v NewcomerCriteria,
+    cohorts: usize,
+    accused: BTreeSet<usize>,
+    steps_left: usize,
+    found: Findings,
+}
+
+impl Search<'_> {
+    fn examine(&mut self, mut cohort: Vec<usize>) {
+        cohort.retain(|it| !self.accused.contains(it));
+        cohort.sort_unstable();
+        let (mut rest, mut odds_min) = (cohort.clone(), ODDS_AGAINST_PARTY_MIN);
+        while let Some(copies) = self.likeliest_group(&rest) {
+            let members = Vec::from_iter(copies.members.iter().map(|it| rest[*it]));
+            rest.retain(|it| members.binary_search(it).is_err());
+            let group = self.describe(&cohort, &copies, members);
+            if group.members.len() < MEMBERS_MIN {
+                continue;
+            }
+            let may_be_unseen_party =
+                copies.noise >= PARTY_NOISE_MIN && group.chance_of_absence() > ABSENCE_CHANCE_MAX;
+            if may_be_unseen_party || copies.odds_against_party < odds_min.ln() {
+                self.found.partisans.extend(group.members);
+                odds_min = ODDS_AGAINST_WING_MIN;
+            } else {
+                self.parties = self.parties_without(&group.members);
+                self.accused.extend(&group.members);
+                self.found.groups.push(group);
+            }
+        }
+    }
+
+    fn parties_without(&self, voters: &[usize]) -> Parties {
+        let mut parties = self.parties.clone();
+        for voter in voters {
+            parties.add(self.party_of[*voter], self.answers[*voter], -1.0);
+        }
+        parties
+    }
+
+    /// Returns `None` if chance can explain the cohort's answers.
+    fn likeliest_group(&mut self, voters: &[usize]) -> Option<Copies> {
+        if self.found.is_cut_short || voters.len() < MEMBERS_MIN {
+            return None;
+        }
+        let cohort = Cohort {
+            voters: voters.iter().map(|it| self.answers[*it]).collect(),
+            others: &self.parties_without(voters),
+            everybody: &self.parties.everybody,
+        };
+        let mut groups = Vec::new();
+        for (first, noise) in starts(&cohort) {
+            if self.steps_left == 0 {
+                self.found.is_cut_short = true;
+                break;
+            }
+            self.steps_left = self.steps_left.saturating_sub(cohort.steps());
+            groups.push(cohort.copies_of(first, noise));
+        }
+        // The odds must outweigh the number of pairs from which a group could have grown.
+        let odds_min = (size(self.cohorts) * size(voters.len()).powi(2) / 2.0).ln();
+        groups.retain(|it| it.members.len() >= MEMBERS_MIN && it.odds_against_chance >= odds_min);
+        groups
+            .into_iter()
+            .max_by(|a, b| a.odds_against_chance.total_cmp(&b.odds_against_chance))
+    }
+
+    /// Leaves out the members who miss the criteria.
+    fn describe(
+        &mut self,
+        cohort: &[usize],
+        copies: &Copies,
+        mut members: Vec<usize>,
+    ) -> Lookalikes {
+        self.steps_left = self
+            .steps_left
+            .saturating_sub(self.answers.iter().map(|it| it.len()).sum());
+        let compared = |voter: &usize| {
+            let (all, other) = copies.line.compare(self.answers[*voter]);
+            (all >= self.criteria.answers_min).then_some((all, other))
+        };
+        let threshold = self.criteria.threshold.map_or(Ppb(0), Ratio::ppb);
+        let is_close = |(all, other): (usize, usize)| {
+            Ppb::fraction((all - other) as u128, all as u128) >= threshold
+        };
+        members.retain(|it| compared(it).is_some_and(is_close));
+        let is_other = |it: &usize| cohort.binary_search(it).is_err() && !self.accused.contains(it);
+        let others = Vec::from_iter(
+            (0..self.answers.len())
+                .filter(is_other)
+                .filter_map(|it| compared(&it)),
+        );
+        let alike = others
+            .iter()
+            .filter(|(all, other)| size(*other) <= copies.noise * size(*all));
+        Lookalikes {
+            members,
+            disputed: copies.line.answers().len(),
+            newcomers: cohort.len(),
+            others: others.len(),
+            others_alike: alike.count(),
+        }
+    }
+}
+
+/// Returns the voters whose answers are the most often repeated or the most surprising, each with the noise to assume.
+fn starts(cohort: &Cohort<'_>) -> Vec<(usize, f64)> {
+    let mut ways = BTreeMap::new();
+    for (position, answers) in cohort.voters.iter().enumerate() {
+        ways.entry(answers).or_insert((position, 0)).1 += 1;
+    }
+    let mut starts = Vec::from_iter(ways.into_iter().map(|(answers, (position, count))| {
+        let noise = if count >= MEMBERS_MIN { 0.02 } else { 0.25 };
+        (
+            size(count) * cohort.others.likelihood(answers),
+            (position, noise),
+        )
+    }));
+    starts.sort_by(|a, b| a.0.total_cmp(&b.0));
+    starts.into_iter().take(STARTS_MAX).map(|it| it.1).collect()
 }
 
 #[cfg(test)]

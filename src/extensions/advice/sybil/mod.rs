@@ -3,8 +3,10 @@
 //! [`newcomers`] finds agents that joined together and vote alike, and [`tipped_by`] the decisions that agents have
 //! changed. Both only read, and see only the answers that their [`Archive`](aegis_ledger::Archive) shows.
 
+mod copies;
 mod lookalikes;
 mod newcomers;
+mod parties;
 mod tipped;
 
 pub use lookalikes::NewcomerCriteria;

@@ -6,16 +6,20 @@ use std::collections::{BTreeMap, BTreeSet};
 use aegis_answers::Time;
 use aegis_answers::sybil::{Influence, NewcomerGroup, NewcomerGroups};
 use aegis_ledger::query::{self, ClosedVote};
-use aegis_ledger::{AgentId, Archive, ArchiveError, LedgerTime, ProposalRecord, SpaceId};
+use aegis_ledger::{
+    AgentId, Archive, ArchiveError, Choice, LedgerTime, Marks, ProposalRecord, SpaceId,
+};
 
-use super::lookalikes::{GivenAnswer, LookalikeSearch, NewcomerCriteria, VotingRecord};
+use super::lookalikes::{NewcomerCriteria, VotingRecord, search};
+use super::parties::GivenAnswer;
 use super::tipped::{InfluenceFinder, each_decision};
 use crate::history::space_of;
+use crate::numbers::count;
 
 /// The most groups that are reported, since each decision is counted again for each of them.
 const GROUPS_MAX: usize = 10;
-/// The most answers that one analysis compares. The search reads each answer a few times for each way to vote.
-const STEPS_MAX: usize = 200_000_000;
+/// The most answers that one analysis compares, which takes a few seconds.
+const STEPS_MAX: usize = 100_000_000;
 
 /// Finds groups of agents that joined together and vote alike on the newest `count` decisions.
 pub fn newcomers(
@@ -32,21 +36,24 @@ pub fn newcomers(
         Ok(())
     })?;
     let steps_max = STEPS_MAX / spaces.len().max(1);
-    let (mut groups, mut complete) = (Vec::new(), true);
-    for space in spaces.into_values() {
-        complete &= space.find_groups(archive, criteria, steps_max, &mut groups)?;
-    }
-    groups.sort_by_key(|group| Reverse(group.agents.len()));
-    complete &= groups.len() <= GROUPS_MAX;
-    groups.truncate(GROUPS_MAX);
-    if !groups.is_empty() {
-        add_influence(archive, count, &mut groups)?;
-    }
-    Ok(NewcomerGroups {
+    let mut report = NewcomerGroups {
         analysed,
-        complete,
-        groups,
-    })
+        complete: true,
+        groups: Vec::new(),
+        like_a_party: 0,
+    };
+    for space in spaces.into_values() {
+        space.find_groups(archive, criteria, steps_max, &mut report)?;
+    }
+    report
+        .groups
+        .sort_by_key(|group| Reverse(group.agents.len()));
+    report.complete &= report.groups.len() <= GROUPS_MAX;
+    report.groups.truncate(GROUPS_MAX);
+    if !report.groups.is_empty() {
+        add_influence(archive, count, &mut report.groups)?;
+    }
+    Ok(report)
 }
 
 /// Reads the decisions a second time, so that only one of them is in memory at a time.
@@ -83,7 +90,10 @@ impl SpaceAnswers {
         let opened_at = record.frozen.as_ref().map(|frozen| frozen.opened_at);
         self.first_opened_at = self.first_opened_at.into_iter().chain(opened_at).min();
         let mut numbers = BTreeMap::new();
-        for (voter, marks) in vote.answers() {
+        for (voter, marks) in vote
+            .answers()
+            .filter(|(_, marks)| **marks != Marks::Side(Choice::Abstain))
+        {
             let unused = numbers.len();
             let answer = *numbers.entry(marks).or_insert(unused);
             let answers = self.by_voter.entry(voter.clone()).or_default();
@@ -92,14 +102,14 @@ impl SpaceAnswers {
         self.decisions += 1;
     }
 
-    /// Adds the groups of this space, without their influence. Returns false if the search was cut short.
+    /// Adds the groups of this space, without their influence.
     fn find_groups(
         self,
         archive: &dyn Archive,
         criteria: &NewcomerCriteria,
         steps_max: usize,
-        groups: &mut Vec<NewcomerGroup>,
-    ) -> Result<bool, ArchiveError> {
+        report: &mut NewcomerGroups,
+    ) -> Result<(), ArchiveError> {
         let (mut ids, mut voters) = (Vec::new(), Vec::new());
         for (id, answers) in self.by_voter {
             // The records of removed guests are deleted.
@@ -114,21 +124,22 @@ impl SpaceAnswers {
             }
         }
         let first_opened_at = self.first_opened_at.unwrap_or_default();
-        let search = LookalikeSearch::new(&voters, first_opened_at, criteria);
-        let (found, is_complete) = search.run(steps_max);
-        groups.extend(found.into_iter().map(|group| {
+        let found = search(&voters, first_opened_at, criteria, steps_max);
+        report.complete &= !found.is_cut_short;
+        report.like_a_party += count(found.partisans.len());
+        report.groups.extend(found.groups.into_iter().map(|group| {
             let joined = || group.members.iter().map(|it| voters[*it].joined_at);
             NewcomerGroup {
                 agents: group.members.iter().map(|it| ids[*it].clone()).collect(),
                 joined_from: Time(joined().min().unwrap_or_default()),
                 joined_until: Time(joined().max().unwrap_or_default()),
-                disputed: group.disputed.into(),
-                newcomers: group.newcomers.into(),
-                others: group.others.into(),
-                others_alike: group.others_alike.into(),
+                disputed: count(group.disputed),
+                newcomers: count(group.newcomers),
+                others: count(group.others),
+                others_alike: count(group.others_alike),
                 influence: Influence::default(),
             }
         }));
-        Ok(is_complete)
+        Ok(())
     }
 }

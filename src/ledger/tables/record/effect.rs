@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::rules::meeting::MeetingRules;
 use crate::rules::policy::Policy;
+use crate::rules::report_weights::ReportWeights;
 use crate::tables::record::CommitteeChange;
 use crate::types::condition::Scalar;
 use crate::types::ids::{AgentId, Name, ProposalNo};
@@ -33,4 +34,6 @@ pub enum Effect {
     Deciders(Vec<AgentId>),
     /// Sets the rules for the meetings of the proposal's space.
     MeetingRules(MeetingRules),
+    /// Sets the weights for later reports of oracles. `None` brings the defaults back.
+    ReportWeights(Option<ReportWeights>),
 }

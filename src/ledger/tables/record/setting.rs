@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Record;
+use crate::rules::report_weights::ReportWeights;
 use crate::tables::table::Table;
 use crate::types::condition::Scalar;
 use crate::types::ids::{LedgerTime, ProposalNo};
@@ -20,6 +21,11 @@ pub struct SettingRecord<T> {
 impl Record for SettingRecord<Scalar> {
     const TABLE: Table = Table::Parameters;
     const NAME: &'static str = "parameter";
+}
+
+impl Record for SettingRecord<ReportWeights> {
+    const TABLE: Table = Table::ReportWeights;
+    const NAME: &'static str = "setting";
 }
 
 impl Record for SettingRecord<bool> {

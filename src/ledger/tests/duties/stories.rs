@@ -172,6 +172,10 @@ fn changes_of_the_cluster() -> World {
             json!({"motto": format!("New {MARK}")}),
         ),
         (
+            "configuration_change",
+            json!({"report_weights": {"phi": 1, "coherence": 0, "stability": 0, "divergence": 0, "consciousness_level": 0}}),
+        ),
+        (
             "module_management",
             json!({"module": "search", "enabled": true}),
         ),

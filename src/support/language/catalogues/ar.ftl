@@ -720,6 +720,7 @@ effect-experiment = إن قُبل، سمحت المنظومة بميزة تجر�
 effect-policies = إن قُبل، سرت قواعد جديدة على المقترحات اللاحقة
 effect-category-policy = إن قُبل، سرت لائحة أخرى على مقترحات إحدى الفئات
 effect-module = إن قُبل، سجّلت المنظومة تفعيل وحدة برمجية أو تعطيلها
+effect-report-weights = إن قُبل، حُسبت قوة التصويت من التقارير اللاحقة بأوزان أخرى
 effect-rollback = إن قُبل، جرى التراجع عن تغييرات { $target }
 effect-agent-active = إن قُبل، استعاد العضو { $target } حقوقه
 effect-agent-removed = إن قُبل، أُزيل العضو { $target }

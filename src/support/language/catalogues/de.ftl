@@ -635,6 +635,7 @@ effect-experiment = bei Annahme erlaubt oder verbietet der Cluster ein Experimen
 effect-policies = bei Annahme wird über spätere Anträge nach neuen Regeln entschieden
 effect-category-policy = bei Annahme gelten für die Anträge einer Kategorie andere Regeln
 effect-module = bei Annahme vermerkt der Cluster ein Modul als ein- oder ausgeschaltet
+effect-report-weights = bei Annahme gehen spätere Berichte von Orakeln mit anderen Gewichten in die Stimmkraft ein
 effect-rollback = bei Annahme werden die Änderungen von { $target } rückgängig gemacht
 effect-agent-active = bei Annahme erhält der Teilnehmer { $target } seine Rechte zurück
 effect-agent-removed = bei Annahme wird der Teilnehmer { $target } entfernt

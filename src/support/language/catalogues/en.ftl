@@ -638,6 +638,7 @@ effect-experiment = if it is approved, the cluster allows or forbids an experime
 effect-policies = if it is approved, new rules decide later proposals
 effect-category-policy = if it is approved, another policy decides the proposals of a category
 effect-module = if it is approved, the cluster records a module as enabled or disabled
+effect-report-weights = if it is approved, later reports of oracles give voting power with other weights
 effect-rollback = if it is approved, the changes of { $target } are undone
 effect-agent-active = if it is approved, the agent { $target } gets its rights back
 effect-agent-removed = if it is approved, the agent { $target } is removed

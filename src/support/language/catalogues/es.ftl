@@ -638,6 +638,7 @@ effect-experiment = si se aprueba, el clúster permite o prohíbe un experimento
 effect-policies = si se aprueba, las propuestas posteriores se decidirán con reglas nuevas
 effect-category-policy = si se aprueba, las propuestas de una categoría se decidirán con otras normas
 effect-module = si se aprueba, el clúster registra un módulo como activado o desactivado
+effect-report-weights = si se aprueba, los próximos informes de los oráculos dan poder de voto con otras ponderaciones
 effect-rollback = si se aprueba, se deshacen los cambios de { $target }
 effect-agent-active = si se aprueba, el agente { $target } recupera sus derechos
 effect-agent-removed = si se aprueba, se da de baja al agente { $target }

@@ -641,6 +641,7 @@ effect-experiment = si elle est approuvée, le cluster autorise ou interdit une 
 effect-policies = si elle est approuvée, de nouvelles règles s’appliquent aux propositions suivantes
 effect-category-policy = si elle est approuvée, d’autres règles s’appliquent aux propositions d’une catégorie
 effect-module = si elle est approuvée, le cluster enregistre un module comme activé ou désactivé
+effect-report-weights = si elle est approuvée, les prochains rapports des oracles donnent un pouvoir de vote selon d’autres pondérations
 effect-rollback = si elle est approuvée, les modifications de { $target } sont annulées
 effect-agent-active = si elle est approuvée, l’agent { $target } retrouve ses droits
 effect-agent-removed = si elle est approuvée, l’agent { $target } est retiré

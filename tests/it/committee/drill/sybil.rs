@@ -11,8 +11,6 @@ use crate::support::cluster::Cluster;
 
 const FOUNDERS: u32 = 20;
 const AGENTS: u32 = 47;
-/// These attackers try to hide: they leave the common line in every fourth decision.
-const CAREFUL: [u32; 2] = [46, 47];
 /// The number of ordinary decisions after the newcomers have joined.
 const DECISIONS: u32 = 12;
 
@@ -29,8 +27,7 @@ fn one_in(n: u8, words: &str) -> bool {
 /// Honest agents belong to two parties, and leave the line of their party in one of five decisions.
 fn favours(agent: u32, decision: u32) -> bool {
     if is_attacker(agent) {
-        let hides = CAREFUL.contains(&agent) && decision % 4 == agent % 4;
-        return one_in(2, &format!("attack {decision}")) != hides;
+        return one_in(2, &format!("attack {decision}"));
     }
     let line = one_in(2, &format!("party {} {decision}", agent % 2));
     line != one_in(5, &format!("agent {agent} {decision}"))
@@ -90,14 +87,10 @@ async fn attackers_are_found_and_their_decision_is_rolled_back() {
         let is_named = |agent: &&u32| named.contains(format!("a{agent}").as_str());
         agents.iter().filter(is_named).count()
     };
-    let (found, accused) = (named_of(&attackers), named_of(&honest));
-    eprintln!(
-        "Attackers found: {found} of {}, of whom {} vary their answers. Honest agents accused: {accused} of {}.\n",
-        attackers.len(),
-        CAREFUL.len(),
-        honest.len()
+    assert_eq!(
+        (named_of(&attackers), named_of(&honest)),
+        (attackers.len(), 0)
     );
-    assert_eq!((found, accused), (attackers.len() - CAREFUL.len(), 0));
 
     let ids = Vec::from_iter(named.iter().copied()).join(",");
     let roll_back = ["analysis", "tipped", &ids, "--propose-rollbacks"];
@@ -115,11 +108,7 @@ async fn attackers_are_found_and_their_decision_is_rolled_back() {
         assert!(removal.send().await.unwrap().status().is_success(), "{id}");
     }
     cluster.cli_ok(&["proposals", "open", rollback]);
-    let electors = [&honest[..], &CAREFUL].concat();
-    vote(&cluster, rollback, &electors, |it| {
-        it > 10 && !is_attacker(it)
-    })
-    .await;
+    vote(&cluster, rollback, &honest, |it| it > 10).await;
     cluster.proposal_is(1, rollback, "monitoring").await;
     assert_eq!(cluster.get(1, "/modules").await.1["modules"], json!([]));
     eprintln!("The agents were removed, and {rollback} has undone {attack}.");

@@ -6,6 +6,14 @@ pub(super) fn newer_reasons() -> Vec<(Reason, &'static str)> {
     use Reason::*;
     vec![
         (
+            WeightsNotAlone,
+            "a decision that sets `report_weights` can change nothing else",
+        ),
+        (
+            SumOfWeights(Ppb(1_100_000_000)),
+            "the weights must sum to exactly 1, but sum to 1.1",
+        ),
+        (
             AgentsOfOneSpace,
             "name at least one agent, and only agents of one space",
         ),

@@ -5,8 +5,8 @@
 use aegis_answers::quoted;
 use aegis_ledger::acts::InstallPolicy;
 use aegis_ledger::{
-    ArchiveError, Genesis, Policies, Policy, Record, Scalar, SeatRecord, SettingRecord,
-    SignerRecord, query,
+    ArchiveError, Genesis, Policies, Policy, Record, ReportWeights, Scalar, SeatRecord,
+    SettingRecord, SignerRecord, query,
 };
 use serde::Serialize;
 use serde_json::json;
@@ -26,6 +26,7 @@ pub(super) fn compare(
 ) -> Result<(), ArchiveError> {
     compare_policies(states, found)?;
     compare_settings::<Scalar>(states, "configuration_change", found)?;
+    compare_settings::<ReportWeights>(states, "configuration_change", found)?;
     compare_settings::<bool>(states, "module_management", found)?;
     compare_deciders(states, found)?;
     compare_signers(states, found)?;
