@@ -1,6 +1,7 @@
 //! Meetings, with their rules, attendance and minutes.
 
 use aegis_crypto::Digest;
+use aegis_ledger::meetings::HeldProxy;
 use aegis_ledger::{AgentId, MeetingRules, ProposalNo, SpaceId, Status};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
@@ -8,6 +9,7 @@ use utoipa::ToSchema;
 use crate::bundle::SaltedText;
 use crate::page;
 use crate::path::{ApiPath, Raw};
+use crate::proposals::ProposalCore;
 use crate::values::{Extensible, Text, Time};
 
 pub const LIST: ApiPath<MeetingList> = ApiPath::new("/meetings");
@@ -15,6 +17,9 @@ pub const READ: ApiPath<MeetingAnswer> = ApiPath::new("/meetings/{id}");
 pub const ATTENDANCE: ApiPath<AttendanceList> = ApiPath::new("/meetings/{id}/attendance");
 pub const MINUTES: ApiPath<MinutesAnswer> = ApiPath::new("/meetings/{id}/minutes");
 pub const BUNDLE: ApiPath<Raw> = ApiPath::new("/meetings/{id}/bundle");
+
+/// The line of a notice's agenda at which its votes stand.
+pub const VOTES_LINE: &str = "---";
 
 /// A page of a space's meetings.
 #[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
@@ -171,6 +176,20 @@ pub struct NoticeAnswer {
     pub by: AgentId,
     /// The items of the agenda that are not proposals.
     pub agenda: Vec<String>,
+    /// The number of these items that come after the votes. In `give_notice`, they follow a line `---`.
+    #[serde(default)]
+    pub after_votes: usize,
+}
+
+impl MeetingAnswer {
+    /// Returns the texts of the agenda that come before the votes, and those after them.
+    #[must_use]
+    pub fn agenda_texts(&self) -> (&[String], &[String]) {
+        self.notice.as_ref().map_or((&[], &[]), |it| {
+            it.agenda
+                .split_at(it.agenda.len().saturating_sub(it.after_votes))
+        })
+    }
 }
 
 /// A proposal for a meeting.
@@ -196,7 +215,7 @@ pub struct ItemAnswer {
     /// The amendment that has passed if it is the amended motion, or null.
     #[schema(value_type = Option<String>)]
     pub amendment: Option<Text<ProposalNo>>,
-    /// The election of which it is a run-off or a copy with fewer candidates, or null.
+    /// The election of which it is a run-off or a copy with other candidates, or null.
     #[schema(value_type = Option<String>)]
     pub narrows: Option<Text<ProposalNo>>,
     /// The proposal that has taken its place, or null.
@@ -204,6 +223,34 @@ pub struct ItemAnswer {
     pub replaced_by: Option<Text<ProposalNo>>,
     /// The lot after a tie, or null.
     pub lot: Option<LotAnswer>,
+    /// The first proposal of the same item, if this one puts it again; otherwise null.
+    #[serde(default)]
+    #[schema(value_type = Option<String>)]
+    pub first_version: Option<Text<ProposalNo>>,
+    /// Whether the notice has named exactly this document.
+    #[serde(default)]
+    pub is_named: bool,
+    /// The least duration of its vote, in seconds.
+    #[serde(default)]
+    pub shortest_s: u64,
+    /// Whether the meeting ends before such a vote could.
+    #[serde(default)]
+    pub is_too_late: bool,
+    /// Whether its ballots are encrypted.
+    #[serde(default)]
+    pub is_secret: bool,
+    /// Whether somebody has voted on it.
+    #[serde(default)]
+    pub has_ballots: bool,
+    /// Whether the chair has cancelled it after a visible ballot, so that it cannot be put again.
+    #[serde(default)]
+    pub is_stopped: bool,
+    /// Whether a seat has stayed empty for lack of a majority.
+    #[serde(default)]
+    pub needs_run_off: bool,
+    /// Whether options are tied.
+    #[serde(default)]
+    pub has_tie: bool,
 }
 
 /// A lot that was drawn in the room. Nothing proves the draw.
@@ -239,6 +286,10 @@ pub struct CurrentVote {
     /// The end of its last call, or null if that has not begun.
     #[schema(value_type = Option<String>, format = DateTime)]
     pub last_call_ends: Option<Time>,
+    /// The time before which it cannot end, while that is later than the end of a last call would be; otherwise null.
+    #[serde(default)]
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub earliest_end: Option<Time>,
 }
 
 /// A draft of the minutes.
@@ -257,6 +308,52 @@ pub struct MinutesState {
 pub struct AttendanceList {
     /// The members who have come, or have to do with a proxy, sorted by id.
     pub attendees: Vec<AttendeeAnswer>,
+    /// The quorum of a vote that would open now. It is null if `agent` selects one member.
+    #[serde(default)]
+    pub quorum: Option<MeetingQuorum>,
+}
+
+/// The attendance among the members who can vote.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize, ToSchema)]
+pub struct MeetingQuorum {
+    /// The number of members who can vote.
+    pub members: u64,
+    /// The number of them who are present.
+    pub present: u64,
+    /// The number of absent ones whose holders are present. They do not count for a secret vote.
+    pub represented: u64,
+    /// The number who must be present or represented.
+    pub needed: u64,
+    /// The number of people who were invited to the space, and have not joined. They are not among `members`.
+    pub not_joined: u64,
+}
+
+/// A proxy that its holder has accepted.
+#[derive(Clone, Debug, Serialize, Deserialize, ToSchema)]
+pub struct MinutedProxy {
+    /// The member who gave it.
+    #[schema(value_type = String)]
+    pub giver: AgentId,
+    /// The member who held it.
+    #[schema(value_type = String)]
+    pub holder: AgentId,
+    /// The time at which it was accepted.
+    #[schema(value_type = String, format = DateTime)]
+    pub accepted_at: Time,
+    /// The time at which it was withdrawn, replaced or given back, or null.
+    #[schema(value_type = Option<String>, format = DateTime)]
+    pub ended_at: Option<Time>,
+}
+
+impl From<HeldProxy> for MinutedProxy {
+    fn from(proxy: HeldProxy) -> Self {
+        Self {
+            giver: proxy.giver,
+            holder: proxy.holder,
+            accepted_at: Time(proxy.accepted_at),
+            ended_at: proxy.ended_at.map(Time),
+        }
+    }
 }
 
 /// A member's attendance and proxies.
@@ -297,6 +394,9 @@ pub struct MinutesAnswer {
     pub changes: Vec<ElectorChange>,
     /// The number of all such members.
     pub changes_count: u64,
+    /// All proxies that were in force at some time.
+    #[serde(default)]
+    pub proxies: Vec<MinutedProxy>,
 }
 
 /// A change of a member's right to vote or weight, between the vote on the rules and a vote of the meeting.
@@ -320,4 +420,25 @@ pub struct MeetingPlanned {
     /// The meeting's id.
     #[schema(value_type = String)]
     pub meeting_id: Digest,
+}
+
+impl ProposalCore {
+    /// Returns the motion whose wording this proposal decides, if it is an amendment.
+    #[must_use]
+    pub fn amended_motion(&self) -> Option<ProposalNo> {
+        let metadata: serde_json::Value =
+            serde_json::from_str(self.metadata.as_ref()?.get()).ok()?;
+        let settings = Some(&metadata["aegis"]).filter(|it| it["amendment"].is_null())?;
+        settings["amends"].as_str()?.parse().ok()
+    }
+}
+
+impl ItemAnswer {
+    /// Like [`ProposalCore::amended_motion`].
+    #[must_use]
+    pub fn amended_motion(&self) -> Option<ProposalNo> {
+        self.amends
+            .filter(|_| self.amendment.is_none())
+            .map(|it| it.0)
+    }
 }

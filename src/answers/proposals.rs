@@ -19,7 +19,7 @@ use serde::{Deserialize, Deserializer, Serialize, de};
 use serde_json::value::RawValue;
 use utoipa::ToSchema;
 
-pub use self::draft::{DraftSettings, NONE_LABEL, ProposalDraft};
+pub use self::draft::{DraftSettings, ProposalDraft};
 pub use self::review::PlannedReview;
 pub use self::secret::{BundleDecryption, KeyCertificateBody, SecretRound, SecretRoundStage};
 pub use self::series::{SeriesPlan, SeriesPosition};

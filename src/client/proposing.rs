@@ -8,7 +8,8 @@ mod tiers;
 use std::collections::BTreeMap;
 
 use aegis_crypto::canonicalize;
-use aegis_ledger::{AgentId, Document, Level};
+use aegis_ledger::{AgentId, Document, Level, ProposalNo};
+use serde_json::Value;
 use serde_json::value::{RawValue, to_raw_value};
 use uuid::Uuid;
 
@@ -46,13 +47,37 @@ pub async fn document_of(
     check_level(client, &document).await?;
     let document = threshold::complete(client, document).await?;
     // A document that leaves no room for a salt is still accepted.
-    let salted = with_salt(&document).filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);
+    let salt = salt_for(client, &document).await?;
+    let salted = salt
+        .and_then(|salt| with_salt(&document, &salt))
+        .filter(|salted| salted.len() <= DOCUMENT_BYTES_MAX);
     canonical(&salted.unwrap_or(document))
 }
 
-/// Adds a random `metadata.salt` to a document. It is erased with the proposal's texts, so nobody can then guess them from
+/// Returns a random salt. A chair's copy gets that of its original, if any, since the ledger compares their metadata.
+async fn salt_for(client: &Client, document: &str) -> Result<Option<Value>, ClientError> {
+    let document: Value = serde_json::from_str(document).unwrap_or_default();
+    let link = |name| {
+        document["metadata"]["aegis"][name]
+            .as_str()?
+            .parse::<ProposalNo>()
+            .ok()
+    };
+    let Some(original) = link("amendment").or_else(|| link("narrows")) else {
+        return Ok(Some(Uuid::new_v4().simple().to_string().into()));
+    };
+    let metadata = client.proposal(original).await?.value.core.metadata;
+    Ok(metadata.and_then(|it| {
+        serde_json::from_str::<Value>(it.get())
+            .ok()?
+            .get("salt")
+            .cloned()
+    }))
+}
+
+/// Adds `metadata.salt` to a document. It is erased with the proposal's texts, so nobody can then guess them from
 /// the digest, which stays. Returns `None` if the document has a salt or is malformed.
-fn with_salt(document: &str) -> Option<String> {
+fn with_salt(document: &str, salt: &Value) -> Option<String> {
     type Members = BTreeMap<String, Box<RawValue>>;
     let mut members: Members = serde_json::from_str(document).ok()?;
     let metadata = members.get("metadata").map_or("null", |value| value.get());
@@ -61,8 +86,7 @@ fn with_salt(document: &str) -> Option<String> {
     if metadata.contains_key("salt") {
         return None;
     }
-    let salt = Uuid::new_v4().simple().to_string();
-    metadata.insert("salt".to_owned(), to_raw_value(&salt).ok()?);
+    metadata.insert("salt".to_owned(), to_raw_value(salt).ok()?);
     members.insert("metadata".to_owned(), to_raw_value(&metadata).ok()?);
     serde_json::to_string(&members).ok()
 }
@@ -107,12 +131,12 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_salt_is_random_and_changes_nothing_else() {
+    fn a_salt_changes_nothing_else() {
+        let with_salt = |document: &str| with_salt(document, &"3f".into());
         let document = r#"{"content":{"sum":1.50},"metadata":{"aegis":{"results":"secret"}}}"#;
         let salted = with_salt(document).unwrap();
         let (before, _) = salted.split_once(r#","salt":""#).unwrap();
         assert_eq!(format!("{before}}}}}"), document);
-        assert_ne!(with_salt(document).unwrap(), salted);
         assert_eq!(with_salt(&salted), None);
         assert_eq!(with_salt(r#"{"metadata":7}"#), None);
     }

@@ -6,7 +6,8 @@ use std::io::Cursor;
 use aegis_answers::bundle::{MinutesHead, SaltedText, VERSION};
 use aegis_crypto::Digest;
 use aegis_ledger::meetings::{
-    DraftedMinutes, Meeting, MeetingEvent, MinutesDraft, Replay, VoteClosing,
+    DraftedMinutes, HeldProxy, Meeting, MeetingEvent, MinutesDraft, Replay, VoteClosing,
+    held_proxies,
 };
 use aegis_ledger::{Document, Founding, Genesis, Outcome, ProposalNo, TieRule};
 use serde_json::value::RawValue;
@@ -21,6 +22,8 @@ use crate::recount::{BundleFile, ProvenBundle};
 pub struct ProvenMinutes {
     /// The meeting and its attendance at the end.
     pub replay: Replay,
+    /// All proxies that were in force at some time.
+    pub proxies: Vec<HeldProxy>,
     /// The votes, in the order of their closings.
     pub votes: Vec<ProvenBundle>,
     /// The names, notes and reasons that are not erased.
@@ -137,6 +140,7 @@ impl ProvenMinutes {
                 .join(" and ")
         })?;
         Ok(Self {
+            proxies: held_proxies(&log.entries),
             replay: log.replay,
             votes,
             texts,

@@ -12,8 +12,6 @@ use super::{DocumentOption, PlannedReview};
 
 /// Without a set time, the first vote of a series may stay a draft for long. Its time zone covers a wait of a year.
 const DRAFT_WAIT_S: u64 = 366 * 86_400;
-/// The label of the option "none of these".
-pub const NONE_LABEL: &str = "None of these";
 
 /// The choices of an author. The document leaves out those that were not made.
 #[derive(Clone, Debug, Default)]
@@ -79,13 +77,9 @@ impl ProposalDraft {
     }
 
     /// Adds the option whose victory leaves a seat empty. It must be the last one.
-    pub fn add_none_of_these(&mut self) {
+    pub fn add_none_of_these(&mut self, label: &str) {
         self.counting.later.none_of_these = true;
-        self.push_option(
-            NONE_OPTION.parse().expect("it is a valid id"),
-            NONE_LABEL,
-            None,
-        );
+        self.push_option(NONE_OPTION.parse().expect("it is a valid id"), label, None);
     }
 
     fn push_option(&mut self, id: OptionId, label: &str, cost: Option<u64>) {

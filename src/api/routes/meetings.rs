@@ -2,11 +2,14 @@
 
 use aegis_answers::meetings::{
     self, AttendanceList, AttendeeAnswer, CurrentVote, ItemAnswer, LotAnswer, MeetingAnswer,
-    MeetingList, MeetingStatus, MeetingSummary, MinutesState, NoticeAnswer, RulesAnswer,
+    MeetingList, MeetingQuorum, MeetingStatus, MeetingSummary, MinutesState, NoticeAnswer,
+    RulesAnswer, VOTES_LINE,
 };
 use aegis_answers::{Text, Time, schema};
 use aegis_crypto::Digest;
-use aegis_ledger::meetings::{AgendaItem, Attendee, Meeting, MeetingRecord};
+use aegis_ledger::meetings::{
+    AgendaItem, Attendee, Attendees, Meeting, MeetingRecord, Notice, Roll,
+};
 use aegis_ledger::query::{self, ProposalView};
 use aegis_ledger::{AgentId, Archive, ArchiveError, LedgerTime, ProposalNo, Status};
 
@@ -124,7 +127,11 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     call.answer(consistency, move |archive| {
         let record = find(archive, id)?;
         let meeting = &record.meeting;
-        let items = record.items.iter().map(|it| item(archive, &record, it));
+        let now = clock(archive)?;
+        let items = record
+            .items
+            .iter()
+            .map(|it| item(archive, &record, it, now));
         let mut items = items.collect::<Result<Vec<_>, _>>()?;
         let named = meeting.notice.iter().flat_map(|notice| &notice.proposals);
         items.sort_by_cached_key(|item| {
@@ -137,39 +144,17 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
             .vote
             .map(|vote| proposal(archive, vote.proposal))
             .transpose()?;
-        let now = clock(archive)?;
         Ok(MeetingAnswer {
             summary: summary(archive, meeting)?,
             chair: meeting.plan.chair.clone(),
             deputy: meeting.plan.deputy.clone(),
             secretary: meeting.plan.secretary.clone(),
             rules: RulesAnswer::new(meeting.basis.rules, meeting.basis.adopted_by),
-            notice: meeting.notice.as_ref().map(|notice| {
-                let lines = notice
-                    .agenda
-                    .iter()
-                    .flat_map(|text| text.lines())
-                    .map(str::trim);
-                let agenda = lines
-                    .filter(|line| !line.is_empty())
-                    .map(str::to_owned)
-                    .collect();
-                NoticeAnswer {
-                    at: Time(notice.at),
-                    by: notice.by.clone(),
-                    agenda,
-                }
-            }),
+            notice: meeting.notice.as_ref().map(notice),
             items,
             present: meeting.present,
-            vote: vote.map(|view| {
-                current_vote(
-                    &view,
-                    record.awaited,
-                    has_committee && meeting.is_signed,
-                    now,
-                )
-            }),
+            vote: vote
+                .map(|view| current_vote(&view, &record, has_committee && meeting.is_signed, now)),
             ended_at: meeting.ended_at.map(Time),
             minutes: meeting.minutes.as_ref().map(|it| MinutesState {
                 digest: it.digest,
@@ -180,22 +165,45 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     .await
 }
 
+fn notice(notice: &Notice) -> NoticeAnswer {
+    let lines = notice
+        .agenda
+        .iter()
+        .flat_map(|text| text.lines())
+        .map(str::trim);
+    let mut agenda = Vec::from_iter(lines.filter(|line| !line.is_empty()).map(str::to_owned));
+    let votes_at = agenda.iter().position(|line| line == VOTES_LINE);
+    agenda.retain(|line| line != VOTES_LINE);
+    NoticeAnswer {
+        at: Time(notice.at),
+        by: notice.by.clone(),
+        after_votes: votes_at.map_or(0, |at| agenda.len() - at),
+        agenda,
+    }
+}
+
 fn current_vote(
     view: &ProposalView,
-    awaited: u32,
+    held: &MeetingRecord,
     needs_certificate: bool,
     now: LedgerTime,
 ) -> CurrentVote {
     let record = &view.record;
     let ends = record.frozen.as_ref().map(|frozen| frozen.ends());
+    let meeting = &held.meeting;
+    let shortest_s = meeting.shortest_vote_s(&view.policy, held.is_noticed(record.no));
+    let earliest_end = meeting.vote.map(|vote| vote.opened_at.plus_s(shortest_s));
     CurrentVote {
+        earliest_end: earliest_end
+            .filter(|end| *end > now.plus_s(meeting.basis.rules.last_call_s.into()))
+            .map(Time),
         proposal_id: Text(record.no),
         round: record.round,
         is_open: record.status == Status::Voting && ends > Some(now),
         is_decided: record.status != Status::Voting
             && (record.is_certified() || !needs_certificate),
         voted: view.tally.cast,
-        awaited,
+        awaited: held.awaited,
         last_call_ends: record
             .meeting()
             .and_then(|(_, terms)| terms.last_call)
@@ -207,15 +215,33 @@ fn item(
     archive: &dyn Archive,
     record: &MeetingRecord,
     item: &AgendaItem,
+    now: LedgerTime,
 ) -> Result<ItemAnswer, ArchiveError> {
     let (no, links) = (item.proposal, item.links);
-    let proposal = proposal(archive, no)?.record;
+    let view = proposal(archive, no)?;
+    let shortest_s = record
+        .meeting
+        .shortest_vote_s(&view.policy, record.is_noticed(no));
+    let first = record.versions(no).next().map(|it| it.proposal);
+    let has_ballots = view.tally.cast > 0;
     let lot = record.meeting.lots.get(&no).cloned();
     Ok(ItemAnswer {
         proposal_id: Text(no),
         digest: item.digest,
-        title: proposal.title,
-        status: proposal.status.into(),
+        title: view.record.title,
+        status: view.record.status.into(),
+        first_version: first.filter(|first| *first != no).map(Text),
+        is_named: record.meeting.has_named(item.digest),
+        shortest_s,
+        is_too_late: now.plus_s(shortest_s) > record.meeting.plan.ends_at,
+        is_secret: view.is_secret,
+        has_ballots,
+        is_stopped: item.cancelled_by.is_some()
+            && has_ballots
+            && !view.is_hidden
+            && !view.is_secret,
+        needs_run_off: !view.run_off.is_empty(),
+        has_tie: !view.winners.tied.is_empty(),
         is_noticed: record.is_noticed(no),
         amends: links.amends.map(Text),
         amendment: links.amendment.map(Text),
@@ -247,8 +273,9 @@ fn item(
 pub(crate) async fn attendance(call: &Call) -> HandlerResult {
     let (id, mut parameters) = (id_of(call)?, call.query()?);
     let agent = parameters.take_parsed("agent", "an agent id", |id| id.parse::<AgentId>().ok())?;
+    let has_committee = call.service().has_committee().await?;
     call.answer(parameters.finish()?, move |archive| {
-        let meeting = find(archive, id)?.meeting;
+        let (meeting, is_complete) = (find(archive, id)?.meeting, agent.is_none());
         let found = match agent {
             Some(id) => query::attendee(archive, &meeting, &id)?
                 .map(|it| (id, it))
@@ -259,6 +286,9 @@ pub(crate) async fn attendance(call: &Call) -> HandlerResult {
         let vote = meeting
             .vote
             .map(|vote| proposal(archive, vote.proposal))
+            .transpose()?;
+        let quorum = is_complete
+            .then(|| quorum(archive, &meeting, &found, has_committee))
             .transpose()?;
         let attendees = found.into_iter().map(|(id, attendee)| {
             let has_voted = vote
@@ -271,10 +301,29 @@ pub(crate) async fn attendance(call: &Call) -> HandlerResult {
             ))
         });
         Ok(AttendanceList {
+            quorum,
             attendees: attendees.collect::<Result<_, ArchiveError>>()?,
         })
     })
     .await
+}
+
+fn quorum(
+    archive: &dyn Archive,
+    meeting: &Meeting,
+    attendees: &Attendees,
+    has_committee: bool,
+) -> Result<MeetingQuorum, ArchiveError> {
+    let space = meeting.basis.space.as_ref();
+    let voters = query::voting_members(archive, space, has_committee)?;
+    let roll = Roll::call(attendees, false, |id| voters.contains(id));
+    Ok(MeetingQuorum {
+        members: voters.len() as u64,
+        present: roll.present.len() as u64,
+        represented: roll.represented.len() as u64,
+        needed: meeting.basis.rules.quorum_of(voters.len() as u64),
+        not_joined: query::invited_voters(archive, space)?.len() as u64,
+    })
 }
 
 fn attendee_answer(agent_id: AgentId, attendee: Attendee, has_voted: bool) -> AttendeeAnswer {

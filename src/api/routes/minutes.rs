@@ -6,7 +6,7 @@ use std::sync::Arc;
 use aegis_answers::bundle::{MinutesHead, SaltedText, VERSION};
 use aegis_answers::meetings::{self, ElectorChange, MinutesAnswer};
 use aegis_crypto::Digest;
-use aegis_ledger::meetings::{DraftedMinutes, Meeting, MeetingEvent};
+use aegis_ledger::meetings::{DraftedMinutes, Meeting, MeetingEntry, MeetingEvent, held_proxies};
 use aegis_ledger::{AgentId, Archive, ArchiveError, ProposalNo, query, salted};
 use bytes::Bytes;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
@@ -72,10 +72,14 @@ fn weights(archive: &dyn Archive, no: ProposalNo) -> Result<BTreeMap<AgentId, u3
 }
 
 /// Compares the electors of each vote of a meeting with those of the vote before it, or of the vote on the rules.
-fn changes(archive: &dyn Archive, meeting: &Meeting) -> Result<Vec<ElectorChange>, ArchiveError> {
+fn changes(
+    archive: &dyn Archive,
+    meeting: &Meeting,
+    log: &[MeetingEntry],
+) -> Result<Vec<ElectorChange>, ArchiveError> {
     let (mut earlier, mut changes) = (weights(archive, meeting.basis.adopted_by)?, Vec::new());
-    for entry in query::meeting_log(archive, meeting, 0..meeting.entries)? {
-        let MeetingEvent::OpenVote(vote) = entry.event else {
+    for entry in log {
+        let MeetingEvent::OpenVote(vote) = &entry.event else {
             continue;
         };
         let later = weights(archive, vote.proposal)?;
@@ -109,13 +113,15 @@ pub(crate) async fn read(call: &Call) -> HandlerResult {
     call.answer(call.query()?.finish()?, move |archive| {
         let meeting = find(archive, id)?.meeting;
         let texts = drafted(archive, &meeting)?.map(|drafted| texts(archive, &meeting, &drafted));
-        let mut changes = changes(archive, &meeting)?;
+        let log = query::meeting_log(archive, &meeting, 0..meeting.entries)?;
+        let mut changes = changes(archive, &meeting, &log)?;
         let changes_count = changes.len() as u64;
         changes.truncate(CHANGES_SHOWN);
         Ok(MinutesAnswer {
             texts: texts.transpose()?.unwrap_or_default(),
             changes,
             changes_count,
+            proxies: held_proxies(&log).into_iter().map(Into::into).collect(),
         })
     })
     .await

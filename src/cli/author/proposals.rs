@@ -9,6 +9,7 @@ use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results::CERTIFICATE;
 use aegis_client::{AnswerStream, Client, certificate, download, home};
 use aegis_crypto::Certificate;
+use aegis_explain::meeting::title_of;
 use aegis_explain::time::{left, local};
 use aegis_explain::{ElectionOutcome, SECRET_VOTE};
 use aegis_files::secret;
@@ -452,7 +453,7 @@ fn render(proposals: &[Proposal], now: Timestamp) -> TextTable {
             &voted,
             &until,
             &proposal.author,
-            &proposal.title,
+            &title_of(proposal),
             &Text::paragraph(outcome.iter().flat_map(ElectionOutcome::sentences)),
         ]);
     }

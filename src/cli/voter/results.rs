@@ -10,6 +10,7 @@ use aegis_answers::proposals::Proposal;
 use aegis_answers::results::{OptionsResult, ProposalResults};
 use aegis_answers::votes::VoteEntry;
 use aegis_client::{Client, await_decision};
+use aegis_explain::meeting::title_of;
 use aegis_explain::results::{
     further_rules, given_keys, later_round, percent, quorum, support, tie, void_count,
     why_left_out, withheld,
@@ -121,7 +122,7 @@ impl ResultSheetData {
             "{}  {}\n{}",
             results.proposal_id,
             plain(&stage),
-            plain(&text.title)
+            plain(&title_of(text).to_string())
         );
         let counted = withheld(results)
             .map(|why| why.to_string())

@@ -7,6 +7,7 @@ use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_answers::{Time, rounded_number};
 use aegis_client::consent::DescribedDocument;
 use aegis_client::{Client, ClientError};
+use aegis_explain::meeting::title_of;
 use aegis_explain::results::{hidden, later_round};
 use aegis_explain::review::report_due;
 use aegis_explain::series::series_text;
@@ -110,7 +111,11 @@ fn render(
     reader: Option<&ReadingAgent<'_>>,
     now: Timestamp,
 ) -> String {
-    let mut out = format!("{}  {}\n", text.proposal_id, plain(&text.title));
+    let mut out = format!(
+        "{}  {}\n",
+        text.proposal_id,
+        plain(&title_of(text).to_string())
+    );
     let mut put = |name: &str, value: &str| {
         // Indents the further lines of a text.
         let value = value.lines().map(plain).collect::<Vec<_>>();

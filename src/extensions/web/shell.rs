@@ -98,7 +98,7 @@ impl Shell {
     }
 
     /// The links of the header: address, name, and whether the page is this place.
-    pub(crate) fn links(&self) -> [(String, Text, bool); 4] {
+    pub(crate) fn links(&self) -> impl Iterator<Item = (String, Text, bool)> {
         let in_space = |page| link(page, &[("space", self.visited_space())]);
         [
             ("/".to_owned(), t!("page-you"), MenuPlace::ForYou),
@@ -114,6 +114,9 @@ impl Shell {
                 MenuPlace::Cluster,
             ),
         ]
+        .into_iter()
+        // Members find the cluster in the footer.
+        .filter(|(.., place)| *place != MenuPlace::Cluster || self.member.is_none())
         .map(|(address, name, place)| (address, name, place == self.place))
     }
 

@@ -59,7 +59,7 @@ pub struct ItemLinks {
     pub amends: Option<ProposalNo>,
     /// The amendment that has passed, if this proposal is the amended motion.
     pub amendment: Option<ProposalNo>,
-    /// The election of which this proposal is a run-off, or a copy with fewer candidates.
+    /// The election of which this proposal is a run-off, or a copy with other candidates.
     pub narrows: Option<ProposalNo>,
 }
 

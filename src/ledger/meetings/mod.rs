@@ -6,9 +6,11 @@
 
 mod attendance;
 mod calling;
+mod copies;
 mod items;
 mod log;
 mod minutes;
+mod proxies;
 mod replay;
 mod roll;
 mod state;
@@ -22,6 +24,7 @@ pub use log::{
     VoteClosing,
 };
 pub use minutes::{NAME_SUBJECT, NOTES_SUBJECT};
+pub use proxies::{HeldProxy, held_proxies};
 pub use replay::Replay;
 pub use roll::{Attendee, Attendees, Roll};
 pub use state::{CalledLast, Lot, Meeting, MeetingBasis, MinutesDraft, Notice, OpenedVote};

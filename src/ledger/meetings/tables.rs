@@ -72,6 +72,28 @@ impl MeetingRecord {
             .map(|item| item.proposal)
     }
 
+    /// Returns an item, the one of which it is a copy, and so on.
+    pub(super) fn sources(&self, no: Option<ProposalNo>) -> impl Iterator<Item = &AgendaItem> {
+        std::iter::successors(no.and_then(|no| self.item(no)), |item| {
+            self.item(item.links.original()?)
+        })
+    }
+
+    /// Returns the items with this digest and all their copies, the oldest first.
+    pub(super) fn versions_of(&self, digest: Digest) -> impl Iterator<Item = &AgendaItem> {
+        let mut found = std::collections::BTreeSet::new();
+        self.items.iter().filter(move |item| {
+            let is_copy = item.links.original().is_some_and(|it| found.contains(&it));
+            (item.digest == digest || is_copy) && found.insert(item.proposal)
+        })
+    }
+
+    /// Returns all proposals with which the meeting has put the same item, the oldest first.
+    pub fn versions(&self, no: ProposalNo) -> impl Iterator<Item = &AgendaItem> {
+        let first = self.sources(Some(no)).last().into_iter();
+        first.flat_map(|first| self.versions_of(first.digest))
+    }
+
     /// Returns true if the notice has named a proposal, or one from which it derives.
     #[must_use]
     pub fn is_noticed(&self, no: ProposalNo) -> bool {

@@ -24,6 +24,7 @@ mod inclusion;
 mod invitations;
 mod live;
 mod log;
+mod members;
 mod panel;
 mod reasons;
 mod recount;
@@ -128,6 +129,7 @@ pub use inclusion::{BallotVerifier, Inclusion, has_voted, inclusion};
 pub use invitations::{invitations, invitations_of};
 pub use live::LiveResults;
 pub use log::{AuditVerdict, audit, verify_audit};
+pub use members::{invited_voters, voting_members};
 pub use panel::panel;
 pub use reasons::each_reason;
 pub use recount::{

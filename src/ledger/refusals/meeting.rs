@@ -127,4 +127,12 @@ pub enum MeetingFault {
     Signature,
     #[error("this amendment has decided only the wording of {0}, so there is nothing to carry out")]
     OnlyWording(ProposalNo),
+    #[error(
+        "{0} has changed the wording already; put the motion again, and move this amendment to the new wording"
+    )]
+    Overtaken(ProposalNo),
+    #[error(
+        "{0} was cancelled while everybody saw its count, so this meeting cannot vote on it again"
+    )]
+    CountSeen(ProposalNo),
 }

@@ -762,6 +762,12 @@ impl Level {
         self >= Self::Seven
     }
 
+    /// Returns true if a meeting can put every cancelled item again, and add candidates before a vote.
+    #[must_use]
+    pub fn puts_items_again(self) -> bool {
+        self >= Self::Eight
+    }
+
     #[must_use]
     pub fn has_report_weights(self) -> bool {
         self >= Self::Eight

@@ -10,6 +10,8 @@ use aegis_language::{Text, t};
 pub struct ClusterHealth {
     /// Whether the cluster can decide, and nothing needs attention.
     pub is_good: bool,
+    /// Whether it cannot take writes, or cannot certify.
+    pub is_down: bool,
     pub headline: Text,
     /// Which voting nodes answer, and what the nodes on each side of a broken network can do.
     pub detail: Text,
@@ -52,13 +54,14 @@ pub(crate) fn health_without(
     let count = t!("cluster-voting-nodes-answer", answering, voters);
     let names: Vec<_> = silent.iter().map(|member| member.name.as_str()).collect();
     let names = Text::series(names);
-    let health = |is_good, headline, [detail, detail_without_options]: [Text; 2]| ClusterHealth {
-        is_good,
+    let health = |headline, [detail, detail_without_options]: [Text; 2]| ClusterHealth {
+        is_good: false,
+        is_down: true,
         headline,
         detail,
         detail_without_options,
     };
-    let bad = |headline, detail: Text| health(false, headline, [detail.clone(), detail]);
+    let bad = |headline, detail: Text| health(headline, [detail.clone(), detail]);
     let readings = [
         t!("cluster-can-read", option = STALE_OPTION),
         t!("cluster-can-be-read"),
@@ -66,7 +69,6 @@ pub(crate) fn health_without(
     let (Some(_), Some(spare)) = (status.leader, spare) else {
         return match spare {
             None => health(
-                false,
                 t!("cluster-nothing-can-decided-now"),
                 readings.map(|reading| t!("cluster-too-few-voting", names, reading)),
             ),
@@ -103,7 +105,7 @@ pub(crate) fn health_without(
     let survives = match (spare, seats) {
         (_, Some(..0)) => {
             let headline = t!("cluster-cluster-accepts-votes");
-            return health(false, headline, detail);
+            return health(headline, detail);
         }
         _ if voters == 1 => t!("cluster-only-one-voting-node"),
         (0, _) => t!("cluster-stops-if-another"),
@@ -121,7 +123,11 @@ pub(crate) fn health_without(
 
         _ => t!("cluster-cluster-works-but", problems, survives),
     };
-    health(is_good, headline, detail)
+    ClusterHealth {
+        is_good,
+        is_down: false,
+        ..health(headline, detail)
+    }
 }
 
 /// The number of seats that answer beyond the committee's quorum; negative if there is no quorum.

@@ -69,7 +69,7 @@ impl Explanation {
         texts: &DecisionTexts,
         approvers: Option<&Approvers>,
     ) -> Self {
-        let mut explanation = Self::titled(texts.title().to_owned());
+        let mut explanation = Self::titled(texts.title());
         explanation.put("decision", decision(statement, texts));
         for (name, value) in texts.rows(statement.outcome) {
             explanation.put(name, value);

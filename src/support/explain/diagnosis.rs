@@ -25,7 +25,7 @@ pub use committee::lost_quorum_remedy;
 pub use liar::diagnose_liar;
 pub use limits::SNAPSHOT_REFUSALS;
 pub use members::new_node;
-pub use metrics::{diagnosed_metrics, read_metrics};
+pub use metrics::{DISK_FREE, diagnosed_metrics, read_metrics};
 pub use votes::missing_deciders;
 
 const DAY_S: f64 = 86_400.0;

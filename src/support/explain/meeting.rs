@@ -1,9 +1,10 @@
 //! Explains the rules of meetings, and the terms of their votes.
 
-use aegis_answers::proposals::MeetingVote;
+use aegis_answers::proposals::{MeetingVote, ProposalCore};
 use aegis_language::{Text, t};
-use aegis_ledger::{MeetingRules, Ratio, ShareComparison};
+use aegis_ledger::{MeetingRules, NONE_OPTION, ProposalNo, Ratio, ShareComparison};
 
+use crate::labels::OptionLabels;
 use crate::requirement::share_text;
 
 /// Describes the rules in one sentence each.
@@ -38,6 +39,30 @@ pub fn meeting_rules(rules: &MeetingRules) -> Vec<Text> {
     };
     let end = t!("meeting-vote-ends-second", seconds = rules.last_call_s);
     vec![notice, quorum, proxies, weights, agenda, end]
+}
+
+/// Labels the title of an amendment, which is often that of its motion.
+#[must_use]
+pub fn labelled_title(title: &str, motion: Option<ProposalNo>) -> Text {
+    match motion {
+        Some(_) => t!("meeting-amendment-title", title),
+        None => Text::verbatim(title),
+    }
+}
+
+#[must_use]
+pub fn title_of(proposal: &ProposalCore) -> Text {
+    labelled_title(&proposal.title, proposal.amended_motion())
+}
+
+/// Returns `None` unless the copy of an election has new candidates.
+#[must_use]
+pub fn added_candidates(original: &OptionLabels, copy: &OptionLabels) -> Option<Text> {
+    let is_new = |id: &&str| {
+        *id != NONE_OPTION && original.ids().all(|it| original.name(it) != copy.name(id))
+    };
+    let names = copy.names(copy.ids().filter(is_new));
+    (!names.is_empty()).then(|| t!("meeting-added-candidates", names = Text::series(names)))
 }
 
 #[must_use]

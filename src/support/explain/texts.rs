@@ -252,8 +252,8 @@ impl DecisionTexts {
             .is_some_and(ElectionOutcome::is_undecided)
     }
 
-    pub(crate) fn title(&self) -> &str {
-        &self.document.title
+    pub(crate) fn title(&self) -> String {
+        crate::meeting::labelled_title(&self.document.title, self.motion).to_string()
     }
 
     /// Returns true if a seat stays empty because no option has the majority that it needs.

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::{LazyLock, OnceLock};
 
 use fluent_bundle::concurrent::FluentBundle;
+use fluent_bundle::types::FluentNumber;
 use fluent_bundle::{FluentArgs, FluentResource, FluentValue};
 
 use crate::pattern::{Pattern, Signature};
@@ -72,6 +73,17 @@ impl Language {
         let json = serde_json::to_string(&messages).expect("patterns have only text keys");
         // The object is part of a `script` element.
         json.replace('<', "\\u003c")
+    }
+
+    /// In Arabic, the last two digits choose the plural form, but intl_pluralrules 7.0.2 omits the modulo. So Fluent gets
+    /// these digits, and the only option that holds a text carries the whole number to the formatter.
+    pub(crate) fn number(self, number: f64) -> FluentValue<'static> {
+        let mut value = FluentNumber::from(number);
+        if self.tag() == "ar" && number.fract() == 0.0 && number % 100.0 >= 3.0 {
+            value.value %= 100.0;
+            value.options.currency = Some(number.to_string());
+        }
+        value.into()
     }
 
     /// Returns a message that is data for the program, which the pseudo-locale must not change.
@@ -145,7 +157,14 @@ pub(crate) fn parse(tag: &str, source: &str) -> Bundle {
     // Pages would show the marks of isolation as damaged characters. They use `bdi`.
     bundle.set_use_isolating(false);
     bundle.set_formatter(Some(|value, _| match value {
-        FluentValue::Number(number) => Some(format!("{NUMBER_START}{}{VALUE_END}", number.value)),
+        FluentValue::Number(number) => {
+            let digits = number
+                .options
+                .currency
+                .clone()
+                .unwrap_or_else(|| number.value.to_string());
+            Some(format!("{NUMBER_START}{digits}{VALUE_END}"))
+        }
         _ => None,
     }));
     bundle.add_resource_overriding(resource);

@@ -4,7 +4,7 @@
 //! escaped, the elements of the code are not, and nothing that people have written is ever parsed.
 
 use askama::filters::{Escaper as _, Html};
-use fluent_bundle::{FluentArgs, FluentValue};
+use fluent_bundle::FluentArgs;
 
 use crate::catalogue::{Language, NUMBER_START, VALUE_END};
 use crate::text::{Element, Message, Node, Style, Text};
@@ -117,7 +117,7 @@ impl Writer {
                 let mark = || format!("{ARGUMENT_START}{index}{VALUE_END}").into();
                 (
                     *name,
-                    exact_number(value).map_or_else(mark, FluentValue::from),
+                    exact_number(value).map_or_else(mark, |number| self.language.number(number)),
                 )
             });
         let formatted = self

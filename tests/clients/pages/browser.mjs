@@ -83,6 +83,22 @@ export async function openWindow(options = {}) {
   return page;
 }
 
+/** Checks that a part of the page ends on the first screen, in English and in Arabic. */
+export async function fits(page, name, viewport, selector) {
+  const other = await page.context().newPage();
+  await other.setViewportSize(viewport);
+  for (const language of ['en', 'ar']) {
+    await other.route(page.url(), async (route) => route.fulfill({
+      response: await route.fetch({ headers: { ...route.request().headers(), 'accept-language': language } }),
+    }));
+    await other.goto(page.url());
+    const { y, height } = await other.locator(`html[lang=${language}] ${selector}`).boundingBox();
+    if (y + height > viewport.height) faults.push(`${name}, ${language}: ${selector} ends at ${y + height} pixels`);
+    if (PICTURES) await other.screenshot({ path: `${PICTURES}/${name}-${language}.png` });
+  }
+  await other.close();
+}
+
 async function examineThemes(page, name) {
   for (const [theme, viewport] of [['light', DESK], ['dark', PHONE]]) {
     await page.emulateMedia({ colorScheme: theme });

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert';
 import { writeFileSync } from 'node:fs';
-import { examine, finish } from './browser.mjs';
+import { examine, finish, fits } from './browser.mjs';
 import { addAgent, addMember, aegis, createSpace, mailTo, site } from './site.mjs';
 
 // The rules for meetings would otherwise take effect only after four days.
@@ -12,6 +12,7 @@ writeFileSync('policy.json', JSON.stringify({ ...policy, version: 2, appeal_wind
 await aegis('act', 'install-policy', 'policy.json');
 await aegis('act', 'allow-secret-votes');
 
+const [PHONE, WALL] = [{ width: 390, height: 844 }, { width: 1280, height: 720 }];
 const space = await createSpace();
 const range = (first, last) => Array.from({ length: last - first + 1 }, (_, n) => first + n);
 const members = await Promise.all(range(1, 40).map((n) => (
@@ -68,6 +69,7 @@ await field(chair, 'Place').fill('The hall');
 await field(chair, 'Start').fill(await chair.evaluate(() => new Date().toLocaleString('sv').slice(0, 16).replace(' ', 'T')));
 await pick(chair, 'Chair', 1);
 await pick(chair, 'Secretary', 2);
+await pick(chair, /^Deputy/, 5);
 await examine(chair, 'meeting-plan');
 await press(chair, 'Check it');
 await press(chair, 'Plan it');
@@ -86,20 +88,25 @@ async function add(title, fill) {
   await chair.goto(address);
   return id;
 }
-const motion = await add('Raise the fee to 60', () => examine(chair, 'meeting-motion'));
-const election = await add('The treasurer', async () => {
+const WORDING = 'The yearly fee is **60** euros for each garden. It is due on the first of March, and covers water and insurance.';
+const motion = await add('Raise the fee to 60', async () => {
+  await chair.locator('[name=text]').fill(WORDING);
+  await examine(chair, 'meeting-motion');
+});
+await add('The treasurer', async () => {
   await field(chair, 'Choose one option').check();
-  await field(chair, 'Options').fill('Oak\nElm');
+  await field(chair, 'Options').fill('Oak\nAsh\nFir\nYew\nBirch\nMaple\nWillow');
   await field(chair, 'What does it need to win?').selectOption('absolute');
   await field(chair, 'Who sees the answers?').selectOption('Secret');
 });
-await field(chair, 'Other items, one on each line').fill('Welcome\nThe report of the board');
+await field(chair, 'Items before the votes, one on each line').fill('Welcome\nThe report of the board');
+await field(chair, 'Items after the votes').fill('Any other business');
 await examine(chair, 'meeting-notice');
 await press(chair, 'Give notice');
 await sees(chair, 'The report of the board');
 
 const notice = await mailTo(MAILBOX, /Meeting: Annual <meeting>/);
-assert.match(notice.text, /- The report of the board\n {4}- Vote: Raise the fee to 60\n[^]*secret/);
+assert.match(notice.text, /2\. The report of the board\n {4}3\. Vote: Raise the fee to 60\n[^]*5\. Any other business[^]*secret/);
 assert.equal(notice.links[0], address);
 await giver.goto(site);
 await follow(giver, 'Annual <meeting>');
@@ -124,14 +131,15 @@ for (const page of [chair, secretary, holder]) {
 await holder.goto(`${site}/${motion}`);
 await follow(holder, 'Propose an amendment');
 await field(holder, 'Title').fill('Raise the fee to 50');
+await holder.locator('[name=text]').fill(WORDING.replace('60', '50'));
 await press(holder, 'Check it');
 const amendment = await submitted(holder, 'Put it to the meeting');
 await holder.goto(address);
 
 const open = (title) => chair.getByRole('listitem').filter({ hasText: title }).getByRole('button', { name: 'Open the vote' }).click();
 await sees(chair, 'Its amendment comes first.');
-await open('Raise the fee to 50');
-await sees(chair, '4 members are present or represented, and the quorum is 12');
+await sees(chair, '3 present, 1 represented, 12 of 40 needed.');
+await sees(chair, 'Too few members are present');
 const OTHERS = range(4, 12);
 await Promise.all(OTHERS.map((n) => act(n, 'attend')));
 const projector = giver;
@@ -164,22 +172,52 @@ await follow(secretary, 'Vote');
 await field(secretary, 'For').waitFor();
 await sees(secretary, 'Last call:');
 await Promise.all([examine(secretary, 'meeting-ballot'), result('Approved')]);
+await fits(projector, 'meeting-outcome', WALL, '.projector');
 
 // Everybody votes, so the last call begins by itself.
-await follow(chair, 'Put the amended motion');
+await follow(chair, 'Put it again');
 await examine(chair, 'meeting-copy');
 await press(chair, 'Put it to the meeting');
 await chair.waitForURL(address);
-await chair.getByRole('button', { name: 'Open the vote' }).last().click();
+await open('Raise the fee to 50');
+await secretary.goto(address);
+await secretary.getByRole('link', { name: 'Vote', exact: true }).waitFor();
+await fits(secretary, 'meeting-phone', PHONE, '#call a');
+await follow(secretary, 'Vote');
+await field(secretary, 'For').waitFor();
+await fits(secretary, 'meeting-motion-ballot', PHONE, '[data-ballot] [type=submit]');
 await secretary.goto(address);
 await Promise.all([chair, secretary, holder].map((page) => voteOn(page, 'For')));
 await voteAll(OTHERS, (await lastVote()).proposal_id, 'for');
 await result('Approved');
 
+await follow(chair, 'The treasurer');
+await follow(chair, 'Put it again');
+await field(chair, 'New candidates, one on each line').fill('Elm');
+await examine(chair, 'meeting-candidates');
+await press(chair, 'Check it');
+await press(chair, 'Put it to the meeting');
+await chair.waitForURL(address);
 await open('The treasurer');
+await sees(projector, 'Willow');
+await fits(projector, 'meeting-election', WALL, '.projector');
+const election = (await lastVote()).proposal_id;
 await Promise.all([chair, secretary, holder].map((page) => voteOn(page, 'Elm')));
 await Promise.all([voteAll(range(4, 8), election, 'Oak'), voteAll(range(9, 12), election, 'Elm')]);
 await result('Elm wins');
+await fits(projector, 'meeting-elected', WALL, '.projector');
+await act(14, 'give-proxy');
+
+// The deputy submits an election from a file, and the same file again without a candidate.
+const { ends_at: deadline } = await (await chair.request.get(`${site}/read/meetings/${meeting}`)).json();
+async function fromFile(options, links) {
+  const metadata = { aegis: { meeting, ...links } };
+  const texts = { title: 'The auditor', description: '', type: 'decision', content: {} };
+  writeFileSync('election.json', JSON.stringify({ ...texts, method: 'plurality', options, voting_deadline: deadline, metadata }));
+  return (await member(5).run('propose', '--quiet', '--file', 'election.json')).trim();
+}
+await fromFile(['oak', 'elm'], { narrows: await fromFile(['oak', 'elm', 'fir']) });
+await Promise.all([chair, secretary].map((page) => page.goto(address)));
 
 await chair.getByText('End the meeting', { exact: true }).click();
 await press(chair, 'End it now');
@@ -199,4 +237,5 @@ const [download] = await Promise.all([chair.waitForEvent('download'), follow(cha
 await download.saveAs('minutes.json');
 const verified = await aegis('verify', '--minutes', 'minutes.json', '--genesis', process.env.AEGIS_GENESIS);
 assert.match(verified, /12 members attended, and there were 3 proxies[^]*Raise the fee to 50[^]*Elm accepts\./);
+assert.match(verified, /Amendment: Raise the fee to 50[^]*\| The yearly fee is \*\*50[^]*The chair added later: Elm/);
 await finish();

@@ -88,7 +88,9 @@ fn check_summaries(four: &Four) {
     );
 
     let key = four.path("c.pem");
-    four.ok(&["vote", "--agent", "c", "--key", &key, &proposal, "for", "--reason", FOR]);
+    four.ok(&[
+        "vote", "--agent", "c", "--key", &key, &proposal, "for", "--reason", FOR,
+    ]);
     let small_context = serve(|question| match question.matches(FOR).count() {
         2.. => Some(("400 Bad Request", "", "the context is full".to_owned())),
         _ => liar(question),

@@ -2,12 +2,14 @@
 
 use std::path::PathBuf;
 
+use aegis_answers::meetings::MinutedProxy;
 use aegis_answers::plain;
 use aegis_client::trusted;
 use aegis_crypto::Digest;
+use aegis_explain::meeting::added_candidates;
 use aegis_explain::{DecisionTexts, Explanation, OptionLabels};
 use aegis_ledger::meetings::NAME_SUBJECT;
-use aegis_ledger::{AgentId, Genesis, Statement, without_salt};
+use aegis_ledger::{AgentId, Document, Genesis, Level, ProposalSettings, Statement, without_salt};
 use aegis_verify::{ProvenBundle, ProvenMinutes};
 use serde::Serialize;
 
@@ -21,6 +23,7 @@ struct MinutesJson<'m> {
     meeting_id: Digest,
     signers: Vec<&'m AgentId>,
     attendees: Vec<&'m AgentId>,
+    proxies: Vec<MinutedProxy>,
     statements: Vec<&'m Statement>,
 }
 
@@ -51,16 +54,14 @@ pub(super) fn verify(
             .filter(|(_, it)| !it.times.is_empty())
             .map(|(id, _)| id)
             .collect(),
+        proxies: minutes.proxies.iter().cloned().map(Into::into).collect(),
         statements: minutes
             .votes
             .iter()
             .map(|vote| &vote.decision().statement)
             .collect(),
     };
-    let proxies = attendees
-        .values()
-        .filter(|attendee| attendee.is_accepted)
-        .count();
+    let proxies = minutes.proxies.len();
     let signers: Vec<_> = found.signers.iter().map(|id| name(&minutes, id)).collect();
     let mut parts = vec![format!(
         "{}, {}, {}\n{} members attended, and there were {proxies} proxies. {} have signed the minutes.",
@@ -70,6 +71,15 @@ pub(super) fn verify(
         found.attendees.len(),
         signers.join(" and "),
     )];
+    for proxy in &minutes.proxies {
+        let until = proxy.ended_at.map(|at| format!(" until {}", at.rfc3339()));
+        let [holder, giver] = [&proxy.holder, &proxy.giver].map(|id| name(&minutes, id));
+        parts[0] += &format!(
+            "\n  {holder} held the proxy of {giver} from {}{}",
+            proxy.accepted_at.rfc3339(),
+            until.unwrap_or_default()
+        );
+    }
     parts.extend(minutes.votes.iter().map(|vote| describe(&minutes, vote)));
     for text in minutes
         .texts
@@ -123,5 +133,39 @@ fn describe(minutes: &ProvenMinutes, vote: &ProvenBundle) -> String {
                     .join(", ")
             ))
         });
-    format!("{}{}", to_text(&explanation), lot.unwrap_or_default())
+    let wording = wording(minutes, vote).unwrap_or_default();
+    format!(
+        "{}{wording}{}",
+        to_text(&explanation),
+        lot.unwrap_or_default()
+    )
+}
+
+/// Quotes the text of a vote, and names the candidates that its copy has added.
+fn wording(minutes: &ProvenMinutes, vote: &ProvenBundle) -> Option<String> {
+    let document = Document::read(vote.document()).ok()?;
+    let mut text = String::from_iter(
+        document
+            .description
+            .lines()
+            .map(|line| format!("\n  | {}", plain(line))),
+    );
+    let settings = ProposalSettings::read(document.settings.as_deref(), Level::LATEST).ok()?;
+    if let Some(earlier) = settings.links.narrows {
+        let labels = |it: &ProvenBundle| OptionLabels::of_document(it.document().as_bytes());
+        let remark = match minutes
+            .votes
+            .iter()
+            .find(|it| it.decision().statement.proposal == earlier)
+        {
+            Some(earlier) => {
+                added_candidates(&labels(earlier), &labels(vote)).map(|it| it.to_string())
+            }
+            None => Some(format!(
+                "The file lacks {earlier}, so it cannot show whether candidates were added."
+            )),
+        };
+        text.extend(remark.map(|it| format!("\n{}", plain(&it))));
+    }
+    Some(text)
 }

@@ -16,6 +16,7 @@ mod graphql;
 mod hidden;
 mod languages;
 mod looks;
+mod meetings;
 mod nested;
 mod outcomes;
 mod pages;

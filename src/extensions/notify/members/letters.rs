@@ -6,10 +6,10 @@
 use aegis_answers::meetings::MeetingAnswer;
 use aegis_answers::plain;
 use aegis_crypto::{Digest, Hasher};
-use aegis_explain::meeting::meeting_rules;
+use aegis_explain::meeting::{labelled_title, meeting_rules};
 use aegis_explain::{ElectionOutcome, outcome_text};
 use aegis_language::{Language, Text, ToText, t};
-use aegis_ledger::{AgentId, Method, Outcome};
+use aegis_ledger::{AgentId, Method, Outcome, Status};
 use aegis_mailing::{
     MailAddress, MailLinks, MailPurpose, MailSubscription, MailWarning, QueuedMail,
 };
@@ -144,17 +144,25 @@ impl LetterWriter {
         to: &LetterRecipient,
     ) -> MemberLetter {
         let (group, title) = (plain(group), short_title(&meeting.title));
-        let texts = meeting
-            .notice
-            .iter()
-            .flat_map(|notice| &notice.agenda)
-            .map(|line| Text::verbatim(plain(line)));
+        let (before, after) = meeting.agenda_texts();
+        let text = |line: &String| Text::verbatim(plain(line));
         let votes = meeting
             .items
             .iter()
-            .filter(|item| item.is_noticed && item.amends.is_none())
+            .filter(|item| {
+                item.is_noticed
+                    && item.amended_motion().is_none()
+                    && item.status != Status::Cancelled
+            })
             .map(|item| t!("letter-vote-title", title = plain(&item.title)));
-        let agenda = texts.chain(votes).map(|line| indented("    - ", line));
+        let agenda = before
+            .iter()
+            .map(text)
+            .chain(votes)
+            .chain(after.iter().map(text));
+        let agenda = (1..).zip(agenda).map(|(number, line): (u32, _)| {
+            indented("    ", Text::joined([Text::number(number), line], ". "))
+        });
         let start = local_time(meeting.starts_at.timestamp());
         let facts = [title.to_text(), start, plain(&meeting.place).to_text()];
         let page = self
@@ -185,7 +193,10 @@ impl LetterWriter {
         group: &str,
         to: &LetterRecipient,
     ) -> MemberLetter {
-        let (group, title) = (plain(group), short_title(&vote.0.title));
+        let (group, title) = (
+            plain(group),
+            labelled_title(&short_title(&vote.0.title), vote.0.amended_motion()),
+        );
         let page = self.cluster.page_of(*vote.0.proposal_id);
         let (subject, news, details, link) = match announcement {
             Announcement::Opened { until, .. } => (

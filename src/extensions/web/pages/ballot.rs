@@ -1,11 +1,12 @@
 //! The form with which a voter answers.
 
-use aegis_answers::proposals::{DocumentOption, NONE_LABEL, Proposal};
+use aegis_answers::proposals::{DocumentOption, Proposal};
 use aegis_explain::OptionLabels;
-use aegis_language::{Text, ToText, t};
+use aegis_language::{Language, Text, ToText, t};
 use aegis_ledger::{Method, Terms};
 
 use crate::numbers::figure;
+use crate::shell::Shell;
 
 /// The kind of answer that a voting method expects.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,7 +29,7 @@ pub(super) enum BallotKind {
 pub(super) struct BallotOption {
     pub(super) id: String,
     pub(super) name: Text,
-    /// Translates the label of "None of these", which is signed in English.
+    /// Translates the label of "None of these", if it is signed in another language.
     pub(super) gloss: Text,
     pub(super) cost: Option<u64>,
 }
@@ -63,9 +64,13 @@ pub(super) struct BallotView {
 }
 
 impl BallotView {
-    /// Builds the form for a method. `credits` is the number of credits that the voter has. `is_own` says that the voter's
-    /// own machine serves the page.
-    pub(super) fn new(proposal: &Proposal, terms: &Terms, credits: u32, is_own: bool) -> Self {
+    /// Builds the form for a method. `credits` is the number of credits that the voter has.
+    pub(super) fn new(proposal: &Proposal, terms: &Terms, credits: u32, shell: &Shell) -> Self {
+        let is_own = shell.signs;
+        let none_in = |language| t!("ballot-none-label").in_language(language);
+        let is_foreign_none = |label: &str| {
+            label != none_in(shell.language) && Language::all().any(|it| label == none_in(it))
+        };
         let labels = OptionLabels::of(proposal);
         let method = Method::ALL
             .into_iter()
@@ -128,8 +133,8 @@ impl BallotView {
                 .map(|option| BallotOption {
                     id: option.id().to_owned(),
                     name: labels.name(option.id()).to_text(),
-                    gloss: match labels.label(option.id()) == Some(NONE_LABEL) {
-                        true => Text::english_or("", t!("ballot-none-of-these")),
+                    gloss: match labels.label(option.id()).is_some_and(is_foreign_none) {
+                        true => t!("ballot-none-of-these"),
                         false => Text::default(),
                     },
                     cost: match option {

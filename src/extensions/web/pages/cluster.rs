@@ -5,9 +5,8 @@ use std::collections::BTreeMap;
 use aegis_answers::cluster::{Member, MemberState};
 use aegis_answers::node::ClusterStatus;
 use aegis_answers::{committee, node};
-use aegis_explain::{ClusterHealth, Diagnosis, Examination, Finding, sentence, status_name};
+use aegis_explain::{ClusterHealth, DISK_FREE, Diagnosis, Examination, Finding, sentence};
 use aegis_language::{Text, t};
-use aegis_ledger::Status;
 use askama::Template;
 use jiff::Timestamp;
 
@@ -26,8 +25,6 @@ struct ClusterPage {
     health: ClusterHealth,
     now: Moment,
     nodes: Vec<NodeRow>,
-    /// The number of proposals with each status.
-    proposals: Text,
     findings: Vec<FindingRow>,
     status: ClusterStatus,
     live: Live,
@@ -39,6 +36,8 @@ struct NodeRow {
     mark: &'static str,
     state: Text,
     lag: String,
+    version: String,
+    free: Text,
     address: String,
 }
 
@@ -86,7 +85,25 @@ pub(super) async fn page(
         unused_id: None,
         now,
     };
-    let Diagnosis { health, findings } = examination.diagnose();
+    let Diagnosis {
+        health,
+        mut findings,
+    } = examination.diagnose();
+    // The finding of a silent node covers its seat.
+    let has_finding = |seat: &str| {
+        findings
+            .iter()
+            .any(|it| it.code == "node_silent" && it.node.as_deref() == Some(seat))
+    };
+    if status
+        .committee
+        .iter()
+        .flat_map(|it| &it.silent_seats)
+        .all(|seat| has_finding(seat.as_str()))
+    {
+        findings.retain(|it| it.code != "seat_silent");
+    }
+    let reading = |member: &Member| readings.iter().find(|it| it.id == member.id.0);
     let nodes = status.members.iter().map(|member| NodeRow {
         name: member.name.clone(),
         role: role_of(member),
@@ -104,22 +121,25 @@ pub(super) async fn page(
         lag: member
             .lag
             .map_or_else(|| "-".to_owned(), |lag| lag.to_string()),
+        version: reading(member)
+            .map(|it| it.version.clone())
+            .unwrap_or_default(),
+        free: reading(member)
+            .and_then(|it| it.metrics.get(DISK_FREE))
+            .map(|bytes| {
+                t!(
+                    "cluster-gigabytes",
+                    size = Text::number(format!("{:.1}", bytes / 1e9))
+                )
+            })
+            .unwrap_or_default(),
         address: member.api_address.clone(),
     });
-    let proposals = status.proposals.iter().filter(|(_, count)| **count > 0);
     let page = ClusterPage {
         health,
         now: Moment(now),
         findings: findings.into_iter().map(Into::into).collect(),
         nodes: nodes.collect(),
-        proposals: Text::series(proposals.map(|(name, count)| {
-            let status = Status::ALL
-                .into_iter()
-                .find(|status| status.as_str() == name);
-            let status =
-                status.map_or_else(|| Text::untranslated(name), |it| status_name(&it.into()));
-            t!("cluster-proposals-with-status", count, status)
-        })),
         status,
         live: Live::every(OFTEN),
         shell,

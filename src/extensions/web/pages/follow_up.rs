@@ -60,10 +60,12 @@ impl FollowUp {
         let id = *proposal.proposal_id;
         let appeal = AppealView::read(api, proposal).await?;
         let rights = AppealRights::read(api, shell, proposal, appeal.as_ref()).await?;
+        let meeting = MeetingNote::read(api, shell, proposal).await?;
+        // A copy would open outside of the meeting.
+        let is_in_meeting = meeting.as_ref().is_some_and(|it| it.goes_on);
         Ok(Self {
             effect: EffectSection::read(api, shell, proposal).await?,
             offers_run_off: needs_run_off(proposal) && can_copy(shell, proposal),
-            meeting: MeetingNote::read(api, shell, proposal).await?,
             questions: NewestQuestions::read(api, shell, proposal).await?,
             notice: AppealNotice {
                 id,
@@ -73,10 +75,13 @@ impl FollowUp {
             links: FollowUpLinks {
                 id,
                 appeals_until: rights.appeals_until,
-                can_open: can_take(Step::Open, shell, proposal),
-                can_cancel: can_take(Step::Cancel, shell, proposal),
-                can_copy: proposal.state.outcome.is_some() && can_copy(shell, proposal),
+                can_open: can_take(Step::Open, shell, proposal, meeting.as_ref()),
+                can_cancel: can_take(Step::Cancel, shell, proposal, meeting.as_ref()),
+                can_copy: proposal.state.outcome.is_some()
+                    && !is_in_meeting
+                    && can_copy(shell, proposal),
             },
+            meeting,
         })
     }
 }

@@ -4,6 +4,7 @@ use aegis_answers::proposals;
 use aegis_answers::spaces;
 use aegis_answers::votes::{self, OpenVote};
 use aegis_answers::{Time, results};
+use aegis_explain::meeting::title_of;
 use aegis_language::{Text, t};
 use aegis_ledger::Level;
 use aegis_ledger::{Approval, Principal, ProposalNo, ProposalType, Status};
@@ -47,6 +48,8 @@ struct HomePage {
     changeable: Vec<WaitingVote>,
     /// Open votes of the reader's space in which the reader does not take part.
     others: Vec<ProposalRow>,
+    /// The meetings that wait for the reader.
+    urgent: Vec<MeetingRow>,
     meetings: Vec<MeetingRow>,
     appeals: WaitingAppeals,
     drafts: RecentDrafts,
@@ -58,7 +61,7 @@ struct HomePage {
 struct WaitingVote {
     id: ProposalNo,
     kind: Text,
-    title: String,
+    title: Text,
 
     summary: Text,
     progress: Text,
@@ -139,7 +142,11 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
     open.sort_by_key(|vote| vote.proposal.state.voting_deadline);
     let (changeable, tasks): (Vec<_>, Vec<_>) = open.iter().partition(|open| open.vote.is_some());
     let appeals = WaitingAppeals::read(api, &shell).await?;
-    let heading = match (voter, tasks.len() + appeals.count()) {
+    let (urgent, meetings): (Vec<_>, _) = MeetingRow::coming(api, &shell)
+        .await?
+        .into_iter()
+        .partition(|it| it.task.is_some());
+    let heading = match (voter, tasks.len() + urgent.len() + appeals.count()) {
         (None, 0) => t!("home-nothing-open-voting"),
         (None, _) => t!("home-open-votes"),
         (Some(_), 0) if has_more => t!("home-more-votes-open"),
@@ -161,7 +168,8 @@ pub(super) async fn page(api: &dyn Api, shell: Shell) -> Result<HtmlPage, ApiErr
             true => others(api, &shell, &open).await?,
             false => Vec::new(),
         },
-        meetings: MeetingRow::coming(api, &shell).await?,
+        urgent,
+        meetings,
         drafts: RecentDrafts::read(api, &shell).await?,
         decided: decided(api, &shell).await?,
         appeals,
@@ -220,7 +228,7 @@ fn task(open: &OpenVote, is_asked: bool, names: &Names, now: Timestamp) -> Waiti
             (false, true) => t!("home-vote-now-meeting"),
             (false, false) => t!("home-kind-vote"),
         },
-        title: proposal.title.clone(),
+        title: title_of(proposal).plain(),
         summary: summary(open, is_asked, names),
         progress: match proposal.state.electorate_size {
             Some(size) => t!("home-voted", voted, size).figures(),

@@ -4,6 +4,7 @@ mod evidence;
 
 use aegis_answers::proposals::{self, Proposal};
 use aegis_answers::results;
+use aegis_explain::meeting::title_of;
 use aegis_language::Text;
 use aegis_ledger::{ProposalNo, ProposalType};
 use askama::Template;
@@ -48,7 +49,7 @@ struct MinutesPage {
 
 struct MinutesItem {
     id: ProposalNo,
-    title: String,
+    title: Text,
     author: Person,
     closed_at: Option<Moment>,
     headline: Headline,
@@ -200,7 +201,7 @@ pub(super) async fn page(
             count,
             participants: Participants::read(api, &proposal).await?,
             entry: AuditEntry::read(api, &proposal).await?,
-            title: proposal.core.title,
+            title: title_of(&proposal).plain(),
         });
     }
     let earlier = cursor.map(|cursor| address("/minutes", Some(&cursor)));

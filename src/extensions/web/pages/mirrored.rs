@@ -3,6 +3,7 @@
 use aegis_answers::proposals::{Proposal, ProposalCore, ProposalState};
 use aegis_answers::results::{self, ProposalResults};
 use aegis_answers::{Raw, Target, Time};
+use aegis_explain::meeting::title_of;
 use aegis_explain::outcome_text;
 use aegis_language::{Language, Text};
 use aegis_ledger::{Outcome, Principal, Statement};
@@ -209,7 +210,7 @@ impl MirrorShell {
                     let proposal = proven.proposal(statement)?;
                     let count = VoteCount::read(proven, &proposal).await?;
                     let summary = summary(&proposal, count.as_ref());
-                    (proposal.core.title, summary)
+                    (title_of(&proposal).in_language(self.language), summary)
                 }
                 Err(why) => (statement.proposal.to_string(), why.clone()),
             };

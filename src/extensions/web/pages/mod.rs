@@ -6,6 +6,7 @@ mod answer;
 mod appeal;
 mod approval;
 mod ballot;
+mod changes;
 mod cluster;
 mod count;
 mod decisions;

@@ -2,6 +2,7 @@
 
 use aegis_answers::Extensible;
 use aegis_answers::proposals::Proposal;
+use aegis_explain::meeting::title_of;
 use aegis_explain::results::{brief_support, is_tie_approved};
 use aegis_explain::{DocumentEffect, ElectionOutcome, name_list, status_name};
 use aegis_language::{Text, ToText, t};
@@ -233,7 +234,7 @@ fn why_nobody_is_elected(proposal: &Proposal) -> Option<Text> {
 #[template(path = "proposal-row.html")]
 pub(super) struct ProposalRow {
     id: String,
-    title: String,
+    title: Text,
     author: Person,
     mark: StateMark,
     /// The time at which the proposal has closed, closes or opens.
@@ -265,7 +266,7 @@ impl ProposalRow {
                 mark: StateMark::of_proposal(&proposal),
                 at: time_of(&proposal),
                 summary: summary(&proposal, count.as_ref()),
-                title: proposal.core.title,
+                title: title_of(&proposal).plain(),
             });
         }
         Ok(rows)

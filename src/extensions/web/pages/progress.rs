@@ -116,9 +116,23 @@ impl Turnout {
             false => voters.absent.is_empty() && !voters.represented.is_empty(),
         };
         let waits = is_complete && ends_with_last_ballot(api, proposal).await?;
+        let mut heading = t!("home-voted", voted, size).figures();
+        let mut chart = TurnoutChart::new(voted, size);
+        if let Some(id) = proposal.state.meeting() {
+            let vote = read(api, aegis_answers::meetings::READ.of(id).stale())
+                .await?
+                .vote;
+            if let Some(vote) = vote.filter(|it| it.proposal_id == proposal.proposal_id) {
+                let (voted, present) = (vote.voted, vote.voted + u64::from(vote.awaited));
+                (heading, chart) = (
+                    t!("meeting-present-voted", voted, present),
+                    TurnoutChart::new(voted, present),
+                );
+            }
+        }
         Ok(Self {
             awaited: waits.then(|| voters.represented.clone()),
-            heading: t!("home-voted", voted, size).figures(),
+            heading,
             quorum: figure(match count.quorum_required.saturating_sub(voted) {
                 ..=1 if let Some(vote) = &proposal.state.in_meeting
                     && count.quorum_required == 1 =>
@@ -131,7 +145,7 @@ impl Turnout {
                 missing => t!("turnout-one-more-more", missing),
             }),
             quorum_required: count.quorum_required,
-            chart: TurnoutChart::new(voted, size),
+            chart,
             is_hidden: results.hidden,
             hold: HoldProgress::of(proposal, Timestamp::now()),
             count: match proposal.options().is_empty() {

@@ -138,11 +138,13 @@ pub(super) async fn page(
         progress: None,
         waiting: Live {
             stage: Some(PageStage::new(format!("waits {}", proposal.status))),
-            ..Live::every(if has_opened || opens_soon {
-                OFTEN
-            } else {
-                SELDOM
-            })
+            ..Live::every(
+                if has_opened || opens_soon || proposal.state.meeting().is_some() {
+                    OFTEN
+                } else {
+                    SELDOM
+                },
+            )
         },
         rules: Vec::new(),
         tie_rule: None,
@@ -264,7 +266,7 @@ impl ProposalPage {
         if !is_final {
             self.represented = Represented::read(api, proposal, &reader).await?;
             let credits = elector.map_or(0, |elector| elector.credits);
-            let view = BallotView::new(proposal, terms, credits, self.shell.signs);
+            let view = BallotView::new(proposal, terms, credits, &self.shell);
             self.ballot = Some(view);
         }
         Ok(())

@@ -14,6 +14,7 @@ mod refusals;
 mod settings;
 
 use aegis_answers::drafts::Draft;
+use aegis_answers::proposals::Proposal;
 use aegis_answers::{committee, meetings, proposals};
 use aegis_language::{Text, t};
 
@@ -25,6 +26,7 @@ use jiff::tz::TimeZone;
 use super::signed_form::{field, refusal};
 use crate::api::{Api, ApiError, read, read_if_visible};
 use crate::page::HtmlPage;
+use crate::pages::changes::{ChangedWords, merged};
 use crate::people;
 use crate::picker::{Picker, PickerField};
 use crate::policies::SpacePolicies;
@@ -53,6 +55,8 @@ struct ProposePage {
     errors: Vec<FieldError>,
     /// The id of the proposal that the form is a copy of.
     original: Option<String>,
+    /// The changes of the amendment that this one moves to a new wording.
+    moved: Option<ChangedWords>,
     /// Whether the copy has only the options that were tied.
     is_run_off: bool,
     /// `None` if the members cannot be read now. The form then keeps the chosen ones in hidden fields.
@@ -81,6 +85,7 @@ impl ProposePage {
             errors: Vec::new(),
             original: None,
             amounts: Vec::new(),
+            moved: None,
             is_run_off: false,
             picker: None,
             resumes: "",
@@ -163,6 +168,8 @@ impl ProposePage {
             false => choices::RESULTS,
         });
         offered.retain(|(value, _)| self.offers_secret || *value != "secret");
+        // With visible answers, one dead phone keeps a vote open. An amendment needs the setting of its motion.
+        offered.retain(|(value, _)| *value != "always" || self.fields.get("results") == "always");
         offered
     }
 
@@ -186,6 +193,32 @@ impl ProposePage {
             self.errors
                 .push(FieldError::general(t!("propose-one-candidate-people")));
         }
+    }
+
+    /// Applies the changes of an amendment to a later wording of its motion.
+    async fn move_amendment(
+        &mut self,
+        api: &dyn Api,
+        motion: &Proposal,
+        id: &str,
+    ) -> Result<(), ApiError> {
+        let amendment = read(api, proposals::READ.of(id)).await?;
+        let earlier = amendment.amended_motion().ok_or_else(ApiError::hidden)?;
+        let earlier = read(api, proposals::READ.of(earlier)).await?;
+        self.fields.set(
+            "title",
+            merged(&earlier.title, &motion.title, &amendment.title),
+        );
+        self.fields.set(
+            "text",
+            merged(
+                &earlier.description,
+                &motion.description,
+                &amendment.description,
+            ),
+        );
+        self.moved = Some(ChangedWords::between(&earlier, &amendment));
+        Ok(())
     }
 
     /// Makes the proposal one for a meeting.
@@ -241,7 +274,7 @@ pub(super) async fn page(
             && field(form, "change").is_none()
             && !WHO.is_searching(form)
         {
-            match drafting::draft(&page.fields, Timestamp::now()) {
+            match drafting::draft(&page.fields, Timestamp::now(), request.language) {
                 Err(errors) => page.errors = errors,
                 Ok(_) if page.shell.member.is_none() => page.resumes = "check",
                 Ok(mut draft) => {
@@ -287,6 +320,9 @@ pub(super) async fn page(
             page.fields.set("amends", proposal.proposal_id);
             if !page.fields.has("results") {
                 page.fields.set("results", "always");
+            }
+            if let Some(id) = request.parameter("moves") {
+                page.move_amendment(api, &proposal, &id).await?;
             }
         }
     } else if let Some(meeting) = request.parameter("meeting") {

@@ -46,7 +46,9 @@ impl SignedForm {
         if path == "/propose" {
             return field(form, "document").map(Self::Proposal);
         }
-        if path.starts_with("/meetings") {
+        if path.starts_with("/meetings")
+            || (path.ends_with("/cancel") && field(form, "signs").is_some())
+        {
             return meeting_form(form);
         }
         let (id, page) = path.strip_prefix('/')?.split_once('/')?;
@@ -108,14 +110,20 @@ fn report_act(proposal: ProposalNo, form: &str) -> Option<Act> {
 }
 
 fn text_field(form: &str, name: &str) -> Option<String> {
-    field(form, name).map(|text| text.replace("\r\n", "\n").trim().to_owned())
+    let texts = fields(form, name);
+    (!texts.is_empty()).then(|| texts.join("\n").replace("\r\n", "\n").trim().to_owned())
+}
+
+pub(super) fn fields(form: &str, name: &str) -> Vec<String> {
+    let all = form_urlencoded::parse(form.as_bytes());
+    all.filter(|(found, _)| found == name)
+        .map(|(_, value)| value.into_owned())
+        .collect()
 }
 
 /// The value of a field in a URL-encoded form.
 pub(super) fn field(form: &str, name: &str) -> Option<String> {
-    let mut fields = form_urlencoded::parse(form.as_bytes());
-    let (_, value) = fields.find(|(found, _)| found == name)?;
-    Some(value.into_owned())
+    fields(form, name).into_iter().next()
 }
 
 /// Says why the form of a request was refused, if this server has tried to sign it.
@@ -146,11 +154,7 @@ fn meeting_form(form: &str) -> Option<SignedForm> {
                 .filter(|text| !text.is_empty())
                 .into();
         } else if value.as_array().is_some_and(Vec::is_empty) {
-            let fields = form_urlencoded::parse(form.as_bytes());
-            *value = fields
-                .filter(|(found, _)| found == name)
-                .map(|(_, value)| value)
-                .collect();
+            *value = fields(form, name).into();
         }
     }
     let next = field(form, "next").filter(|next| next.starts_with("/meetings/"));

@@ -5,6 +5,7 @@ use aegis_language::Text;
 use aegis_ledger::{ProposalNo, ProposalType, Role, Status, Step};
 use askama::Template;
 
+use super::meetings::MeetingNote;
 use super::signed_form::refusal;
 use crate::api::{Api, ApiError, read};
 use crate::page::HtmlPage;
@@ -29,7 +30,12 @@ struct StepPage {
 }
 
 /// Whether the reader can take a step now: as the author, or as a manager of the proposal's space.
-pub(super) fn can_take(step: Step, shell: &Shell, proposal: &Proposal) -> bool {
+pub(super) fn can_take(
+    step: Step,
+    shell: &Shell,
+    proposal: &Proposal,
+    meeting: Option<&MeetingNote>,
+) -> bool {
     let is_author = shell.reader.as_deref() == Some(&proposal.author.to_string());
     let is_here = shell.space().map(|space| &space.id) == proposal.space.as_ref();
     let is_draft = matches!(
@@ -37,8 +43,11 @@ pub(super) fn can_take(step: Step, shell: &Shell, proposal: &Proposal) -> bool {
         Some(Status::Draft | Status::Review)
     );
     let is_due = match step {
-        // The chair takes these steps on the meeting's page.
-        _ if proposal.state.meeting().is_some() => step == Step::Cancel && is_draft && is_author,
+        _ if let Some(note) = meeting => {
+            return step == Step::Cancel
+                && is_draft
+                && (note.presides || (is_author && note.is_withdrawable));
+        }
         // A vote that is planned opens by itself.
         Step::Open => is_draft && proposal.state.opens_at.is_none(),
         _ => is_draft || proposal.takes_ballots(),
@@ -60,12 +69,17 @@ pub(super) async fn page(
 ) -> Result<HtmlPage, ApiError> {
     let proposal = read(api, proposals::READ.of(id)).await?;
     shell.visit(api, proposal.core.space.as_ref()).await?;
+    let meeting = MeetingNote::read(api, &shell, &proposal).await?;
+    let is_possible = can_take(step, &shell, &proposal, meeting.as_ref());
+    if let Some(note) = meeting.as_ref().filter(|it| is_possible && it.presides) {
+        return Ok(note.cancellation(shell, &proposal, request));
+    }
     let series = proposal.state.series.as_ref();
     let goes_on = series.is_some_and(|series| series.next.is_some());
     let page = StepPage {
         id: *proposal.proposal_id,
-        is_possible: can_take(step, &shell, &proposal),
-        can_be_copied: can_copy(&shell, &proposal),
+        is_possible,
+        can_be_copied: meeting.is_none() && can_copy(&shell, &proposal),
         voters: proposal.state.votes.total,
         series_goes_on: proposal.state.repeats.as_ref().map(|_| goes_on),
         refusal: refusal(request),

@@ -4,6 +4,7 @@ import { say } from './messages.js';
 import { askForGenesis, clockDifference } from './requests.js';
 
 const TICK_MS = 200;
+const LAST_CALL_S_MAX = 600;
 
 let end = Infinity;
 // Only a node's clock may disable the ballot, since this device's may be ahead.
@@ -16,7 +17,10 @@ function count() {
     }
     end = Number(timer.dataset.countdown);
     const seconds = Math.floor((end - Date.now() - (nodeAheadMs || 0)) / 1000);
-    const words = seconds > 0 ? say('script-last-call', { seconds }) : say('time-time-over');
+    let words = seconds > 0 ? say('script-last-call', { seconds }) : say('time-time-over');
+    if (seconds > LAST_CALL_S_MAX) {
+      words = say('script-open-until', { time: new Date(end).toTimeString().slice(0, 5) });
+    }
     if (timer.textContent !== words) {
       timer.textContent = words;
     }

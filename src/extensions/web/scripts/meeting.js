@@ -17,7 +17,7 @@ function sendAct(form, client) {
     if (Array.isArray(value) && !value.length) {
       members[member] = data.getAll(member);
     } else if (value === null) {
-      members[member] = String(data.get(member) ?? '').trim() || null;
+      members[member] = data.getAll(member).join('\n').trim() || null;
     }
   }
   return client.act(name, (form.dataset.route ?? '').replace('{id}', meeting), members, meeting ? { meeting } : {});

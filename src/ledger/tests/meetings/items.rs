@@ -153,12 +153,12 @@ fn the_seat_stays_empty_if_none_of_these_wins() {
 }
 
 #[test]
-fn a_withdrawal_keeps_the_notice_and_adds_no_candidate() {
+fn a_withdrawal_keeps_the_notice() {
     let (mut room, no) = running(&election(&["oak", "elm", "fir"], &json!({})));
     let narrows = json!({"narrows": no.to_string()});
     assert_is(
         &room
-            .submit(CHAIR, "Motion", &election(&["oak", "yew"], &narrows))
+            .submit(CHAIR, "Motion", &election(&["ash", "yew"], &narrows))
             .unwrap_err(),
         &OtherCandidates(no),
     );
@@ -305,4 +305,89 @@ fn a_noticed_proposal_can_be_cancelled_as_usual_once_its_meeting_is_over() {
         .unwrap();
     take_step(&mut room, agent(CHAIR), no, Step::Cancel).unwrap();
     assert_eq!(room.world.status(no), Status::Cancelled);
+}
+
+#[test]
+fn candidates_are_added_only_before_the_first_ballot() {
+    let ballot = election(&["oak", "elm"], &json!({}));
+    let (mut room, no) = running(&ballot);
+    let with_yew =
+        |no: ProposalNo| election(&["oak", "elm", "yew"], &json!({"narrows": no.to_string()}));
+    let mut early = room.again();
+    let copy = early.submit(CHAIR, "Motion", &with_yew(no)).unwrap();
+    assert!(early.record().is_noticed(copy));
+
+    room.open(no);
+    assert_is(
+        &room.submit(CHAIR, "Motion", &with_yew(no)).unwrap_err(),
+        &OtherCandidates(no),
+    );
+    room.cast(no, &["oak"]);
+    room.act(CHAIR, room.cancelling(no, Some("Wrong item")))
+        .unwrap();
+    let again = room.submit(CHAIR, "Motion", &ballot).unwrap();
+    assert_is(
+        &room.submit(CHAIR, "Motion", &with_yew(again)).unwrap_err(),
+        &OtherCandidates(again),
+    );
+}
+
+#[test]
+fn a_vote_is_put_again_only_if_it_is_cancelled_and_nobody_has_seen_a_count() {
+    for (results, answers) in [
+        ("at_end", &["against"][..]),
+        ("always", &[]),
+        ("always", &["against"]),
+    ] {
+        let changes = settings(&json!({"results": results}));
+        let (mut room, no) = running(&changes);
+        room.open(no);
+        room.cast(no, answers);
+        assert_is(
+            &room.submit(CHAIR, "Motion", &changes).unwrap_err(),
+            &Twice(no),
+        );
+        room.act(CHAIR, room.cancelling(no, Some("Wrong item")))
+            .unwrap();
+        let again = room.submit(CHAIR, "Motion", &changes);
+        match (results, answers) {
+            ("always", [_]) => assert_is(&again.unwrap_err(), &CountSeen(no)),
+            _ => assert!(room.record().is_noticed(again.unwrap())),
+        }
+    }
+}
+
+#[test]
+fn neither_a_second_amendment_nor_a_cancellation_loses_one_that_has_passed() {
+    let amending = |motion: ProposalNo| settings(&json!({"amends": motion.to_string()}));
+    let amended = |motion: ProposalNo, by: ProposalNo| {
+        settings(&json!({"amends": motion.to_string(), "amendment": by.to_string()}))
+    };
+    let (mut room, motion) = running(&json!({}));
+    let [first, second] =
+        ["60", "June"].map(|title| room.submit(4, title, &amending(motion)).unwrap());
+    room.decide(first, &["for"]);
+    refuses(&room, CHAIR, room.opening(second), &Overtaken(first));
+
+    cancel(&mut room, motion);
+    let copy = room.submit(CHAIR, "60", &amended(motion, first)).unwrap();
+    let moved = room.submit(4, "60, June", &amending(copy)).unwrap();
+    room.decide(moved, &["for"]);
+    cancel(&mut room, copy);
+    assert_is(
+        &room
+            .submit(CHAIR, "60", &amended(motion, first))
+            .unwrap_err(),
+        &Amended(moved),
+    );
+    let last = room
+        .submit(CHAIR, "60, June", &amended(copy, moved))
+        .unwrap();
+    assert_eq!(room.decide(last, &["against"]), Outcome::Rejected);
+    assert_is(
+        &room
+            .submit(CHAIR, "60, June", &amended(copy, moved))
+            .unwrap_err(),
+        &Twice(last),
+    );
 }

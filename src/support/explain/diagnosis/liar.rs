@@ -89,6 +89,7 @@ pub fn diagnose_liar(examined: &Examination<'_>, outsiders: &[NodeReading]) -> O
     Some(Diagnosis {
         health: ClusterHealth {
             is_good: false,
+            is_down: true,
             headline,
             detail_without_options: detail.clone(),
             detail,

@@ -240,6 +240,8 @@ impl ProblemReason {
             MeetingFault::OtherDraft => Self::meeting_other_draft(),
             MeetingFault::Misplaced => Self::meeting_misplaced_entry(),
             MeetingFault::Signature => Self::bad_signature(),
+            MeetingFault::Overtaken(proposal) => Self::meeting_overtaken(proposal),
+            MeetingFault::CountSeen(proposal) => Self::meeting_count_seen(proposal),
             MeetingFault::OnlyWording(proposal) => Self::meeting_only_wording(proposal),
         }
     }

@@ -224,6 +224,8 @@ reasons! {
     meeting_other_settings(proposal: id) => t!("refusal-meeting-other-settings", proposal),
     meeting_amendment_not_passed(proposal: id) => t!("refusal-meeting-amendment-not-passed", proposal),
     meeting_other_wording(proposal: id) => t!("refusal-meeting-other-wording", proposal),
+    meeting_overtaken(proposal: id) => t!("refusal-meeting-overtaken", proposal),
+    meeting_count_seen(proposal: id) => t!("refusal-meeting-count-seen", proposal),
     meeting_amended(proposal: id) => t!("refusal-meeting-amended", proposal),
     meeting_other_candidates(proposal: id) => t!("refusal-meeting-other-candidates", proposal),
     meeting_unsigned_copy() => t!("refusal-meeting-unsigned-copy"),

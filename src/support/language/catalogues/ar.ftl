@@ -280,6 +280,7 @@ ballot-nobody-sees-your = لا يرى أحد إجابتك حتى ينتهي ال
 ballot-others-can-see-your-name = يرى الآخرون اسمك وإجابتك وسببك.
 ballot-rank = { $place }.
 ballot-none-of-these = (لا أحد من هؤلاء)
+ballot-none-label = لا أحد من هؤلاء
 
 ## check
 
@@ -337,7 +338,6 @@ cluster-leading = قائدة
 cluster-following = تابعة
 cluster-silent = صامتة
 cluster-unknown = غير معروفة
-cluster-proposals-with-status = { $status }: { $count }
 cluster-witness = شاهدة
 cluster-standby = احتياطية
 cluster-role-voter = مصوِّتة
@@ -380,8 +380,6 @@ cluster-cluster-no-committee = ليس لهذه المنظومة لجنة، فل�
 cluster-level = المستوى
 cluster-rules-level-apply = تسري قواعد المستوى { $level }.
 cluster-level-wait = { $reason }، لذا يتأجل المستوى { $level }.
-cluster-proposals = المقترحات
-cluster-there-none-yet = لا شيء منها بعد.
 
 ## command
 
@@ -803,6 +801,10 @@ follow-up-propose-copy = اقتراح نسخة منه
 
 cluster-fork-detail = كذبت إحدى العقد، أو أُعيدت إلى نسخة أقدم من بياناتها.
 cluster-forked = تشعّب سجل المنظومة.
+cluster-gigabytes = { $size } غيغابايت
+cluster-free-disk = المساحة الحرة
+cluster-version = الإصدار
+cluster-what-to-do = ما العمل
 
 ## home
 
@@ -1362,11 +1364,7 @@ meeting-place = المكان: { $place }
 meeting-none-can-change = لا يمكن تغيير شيء من هذا أو محوه لاحقًا. ولن يُبلَّغ أحد حتى ترسل الإخطار.
 meeting-plan = جدولة الاجتماع
 meeting-wording-takes-place-motion = تحل هذه الصياغة محل مشروع القرار.
-meeting-put-amended-motion = طرح مشروع القرار المعدَّل
-meeting-options = الخيارات: { $names }
 meeting-most-votes-win = الفوز للأكثر أصواتًا. وعند التعادل تُجرى قرعة.
-meeting-put-election-again = طرح الانتخاب مجددًا
-meeting-put-run-off = طرح جولة إعادة
 meeting-put-meeting = طرحه على الاجتماع
 meeting-no-notice-yet = لا إخطار بعد
 meeting-called = صدر الإخطار
@@ -1382,7 +1380,6 @@ meeting-committee-certified-outcome = صدّقت اللجنة نتيجة { $id }
 meeting-sign-minutes = توقيع المحضر
 meeting-amended = هذا هو { $motion } بعد تعديله بموجب { $amendment }.
 meeting-amendment-decides-only-wording = هذا تعديل على { $motion }. وهو يحسم الصياغة فقط.
-meeting-follows-candidates-who-left = يأتي هذا بعد { $election }، بمن بقي من المرشحين.
 meeting-replaced = حلّ محله { $copy }.
 meeting-not-notice-meeting = لم يرد هذا في إخطار الاجتماع.
 meeting-lot-recorded = { $winners }: بالقرعة، وقد سجّلها { $chair } و{ $witness }.
@@ -1446,7 +1443,6 @@ meeting-two-chair-deputy = يجب أن يوقّعه اثنان من بين رئ�
 meeting-notice = الإخطار
 meeting-gave-notice = صدر الإخطار عن { $name } في { $time }.
 meeting-none-given = لم يصدر إخطار.
-meeting-named-these-votes = وردت فيه هذه التصويتات: { $titles }.
 meeting-attendance = الحضور
 meeting-came = الوصول في { $time }.
 meeting-left = المغادرة في { $time }.
@@ -1485,8 +1481,6 @@ meeting-print = طباعة
 meeting-save-file-check = <a>احفظ الملف</a> لتفحص كل هذا بنفسك باستخدام { $command }.
 meeting-belongs-meeting = هذا من بنود الاجتماع <a>{ $title }</a>.
 meeting-propose-amendment = اقتراح تعديل
-meeting-candidate-withdraws = انسحاب مرشح
-meeting-put-without = طرحه من دون { $name }
 meeting-still-missing-more = ما زلنا ننتظر: { $names } و{ $unnamed } غيرهم.
 meeting-still-missing = ما زلنا ننتظر: { $names }.
 meeting-give-proxy = منح توكيل
@@ -1535,11 +1529,9 @@ meeting-agenda = جدول الأعمال
 meeting-there-nothing-vote-yet = لا شيء للتصويت عليه بعد.
 meeting-amendment-comes-first = يُصوَّت على تعديله أولًا.
 meeting-take-off-agenda = إزالته من جدول الأعمال
-meeting-cancel = إلغاء البند
 meeting-add-motion-election = إضافة مشروع قرار أو انتخاب
 meeting-give-notice = إرسال الإخطار
 meeting-votes-notice-names = التصويتات الواردة في الإخطار
-meeting-other-items-one = بنود أخرى، بند في كل سطر
 meeting-members-see-meeting = يرى الأعضاء الاجتماع في صفحتهم الأولى، وتصلهم رسالة إن كانوا طلبوا رسائل البريد. لا يمكن تغيير الإخطار أو محوه.
 meeting-more = المزيد
 meeting-change-withdraw-your-proxy = تغيير توكيلك أو سحبه
@@ -1560,6 +1552,31 @@ meeting-members-adopted-them = أقرّها الأعضاء في <a>{ $adopted_by
 meeting-before-first-meeting = قبل أول اجتماع يصوّت كل الأعضاء على قواعده: الإخطار والنصاب والتوكيلات. تسري القواعد بعد تنفيذ ذلك القرار، ويستغرق هذا عادةً أربعة أيام.
 meeting-propose-other-rules = اقتراح قواعد أخرى
 meeting-propose-rules = اقتراح قواعد
+meeting-amendment = تعديل: يحسم الصياغة فقط
+meeting-amendment-title = تعديل: { $title }
+meeting-amendment-has-passed = قُبل تعديل. ما زالت الصياغة الجديدة بحاجة إلى تصويت.
+meeting-added-candidates = أضاف الرئيس لاحقًا: { $names }.
+meeting-check-moved-changes = تضمّن التعديل هذه التغييرات. تحقق من أن الصياغة أدناه تشملها كلها.
+meeting-items-before = البنود قبل التصويتات، بند في كل سطر
+meeting-items-after = البنود بعد التصويتات
+meeting-lacks-quorum = عدد الحاضرين لا يكفي لهذا التصويت.
+meeting-lot-fell-on = وقعت القرعة على { $winners }.
+meeting-move-to-new-wording = نقله إلى الصياغة الجديدة
+meeting-needs-run-off = ما زال هناك مقعد شاغر، لذا تلزم جولة إعادة.
+meeting-new-candidates = مرشحون جدد، مرشح في كل سطر
+meeting-not-joined = المدعوون الذين لم ينضموا فلا يُحتسبون: { $count }.
+meeting-open-at-least-until = يبقى هذا التصويت مفتوحًا حتى { $time } على الأقل.
+meeting-proxy-accepted = قُبل في { $time }.
+meeting-proxy-ended = انتهى في { $time }.
+meeting-proxy-waits = هناك توكيل ينتظر ردك.
+meeting-put-again = طرحه مجددًا
+meeting-puts-again = هذا طرح جديد للمقترح { $earlier }.
+meeting-quorum = الحاضرون: { $present }، الممثَّلون: { $represented }، النصاب: { $needed } من { $members }.
+meeting-stopped-for-good = إن أُلغي تصويت بعد صوت ظاهر، فلا يمكن طرحه مجددًا في هذا الاجتماع.
+meeting-take-part-now = يمكنك المشاركة الآن.
+meeting-too-late = ينتهي الاجتماع قبل أن يمكن إنهاء هذا التصويت.
+meeting-vote-blocks-room = أقل مدة لهذا التصويت: { $duration }. خلالها لا يُفتح تصويت آخر، ولا يمكن إنهاء الاجتماع.
+meeting-who-still-stands = من بقي مرشحًا؟ أبقِ واحدًا على الأقل.
 
 ## member
 
@@ -1819,7 +1836,7 @@ outcome-approved-first = كان قد قُبل قبل ذلك
 outcome-against-equal-tie = تساوت الموافقة والمعارضة: التعادل يعني القبول وفق هذه اللائحة.
 outcome-against-equal-tie-does = تساوت الموافقة والمعارضة: التعادل لا يعني القبول.
 outcome-no-option-majority-needs = لم ينل أي خيار الأغلبية اللازمة
-outcome-nobody-elected-no = لم يُنتخب أحد، إذ لم يتقدم أي خيار على «لا أحد من هؤلاء» (None of these)
+outcome-nobody-elected-no = لم يُنتخب أحد، إذ لم يتقدم أي خيار على «لا أحد من هؤلاء»
 outcome-until = حتى { $until }
 outcome-opens = يُفتح في { $opens }
 outcome-approved-refused = اعتماد: { $favour }، رفض: { $against }.
@@ -2099,13 +2116,12 @@ propose-leave-empty-no-limit = اتركه فارغًا إن لم يكن هناك
 propose-raise-shares-spend = زيادة الحصص لإنفاق ما يتبقى
 propose-what-if-options-tied = ماذا لو تعادلت الخيارات؟
 propose-if-tie-decides = إن لم يحسم التعادل شيئًا، يمكنك إجراء جولة إعادة.
-propose-add-none-these = إضافة «لا أحد من هؤلاء» (None of these). إن فاز هذا الخيار بقي المقعد شاغرًا.
+propose-add-none-these = إضافة «لا أحد من هؤلاء». إن فاز هذا الخيار بقي المقعد شاغرًا.
 propose-what-does-need-win = ما الذي يلزم للفوز؟
 propose-what-does-option = ما الذي يلزم الخيارَ ليفوز؟
 propose-if-none-you = إن لم يحققه أي خيار، يمكنك إجراء جولة إعادة.
 propose-large-amount-needs = المبلغ الكبير تلزمه أغلبية أكبر. اتركه فارغًا إن لم يكن هناك مبلغ.
 propose-who-sees-answers = من يرى الإجابات؟
-propose-visible-answers-vote = إن كانت الإجابات ظاهرة، فلا ينتهي التصويت إلا بعد أن يصوّت كل الحاضرين. لا تُحتسب التوكيلات في التصويت السري.
 propose-let-only-some = قصر القرار على بعض الأعضاء
 propose-choose-members-name = اختر أعضاء بالاسم، أو اختر فرقًا. إن لم تختر أحدًا، فالقرار للجميع.
 propose-all-members-kind = أو كل الأعضاء من نوع معيّن
@@ -2472,6 +2488,8 @@ refusal-field-reason = السبب
 refusal-field-name = الاسم
 refusal-field-report = التقرير
 refusal-field-agenda = جدول الأعمال
+refusal-meeting-overtaken = غيّر التعديل { $proposal } الصياغة من قبل. اطرح مشروع القرار مجددًا، ثم انقل هذا التعديل إلى الصياغة الجديدة
+refusal-meeting-count-seen = أُلغي التصويت { $proposal } والفرز ظاهر للجميع، لذا لا يمكن لهذا الاجتماع إعادته
 
 ## registrar
 
@@ -2871,7 +2889,7 @@ rules-options-most-votes-elected = تُنتخب الخيارات الأكثر أ
 share-at-least = ما لا يقل عن { $share }
 rules-win-option-needs = يلزم لفوز الخيار أكثر من نصف أوراق الاقتراع، دون احتساب أوراق الممتنعين.
 rules-win-option-needs-more = يلزم لفوز الخيار أكثر من نصف جميع الحاضرين والممثَّلين.
-rules-if-option-none = إن فاز خيار «لا أحد من هؤلاء» (None of these)، بقي المقعد شاغرًا.
+rules-if-option-none = إن فاز خيار «لا أحد من هؤلاء»، بقي المقعد شاغرًا.
 
 ## safe
 
@@ -2944,6 +2962,7 @@ script-unnamed-device = جهاز بلا اسم
 script-google-app = تطبيق Google
 script-another-app = تطبيق آخر
 script-no-registrar = خدمة التسجيل لا تستجيب؛ حاول مجددًا بعد قليل
+script-open-until = يبقى التصويت مفتوحًا حتى { $time }.
 
 ## search
 
@@ -3115,7 +3134,7 @@ setting-expected-effect = الأثر المتوقع
 setting-report-after = التقرير بعد
 setting-if-options-tied = إن تعادلت الخيارات
 setting-win-needs = يلزم للفوز
-setting-if-none-these-wins = إن فاز «لا أحد من هؤلاء» (None of these)
+setting-if-none-these-wins = إن فاز «لا أحد من هؤلاء»
 setting-seat-stays-empty = يبقى المقعد شاغرًا
 setting-seats = المقاعد
 setting-choices-most = أقصى عدد للاختيارات

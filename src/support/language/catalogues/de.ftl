@@ -263,6 +263,7 @@ ballot-nobody-sees-your = Bis zum Ende der Abstimmung sieht niemand Ihre Antwort
 ballot-others-can-see-your-name = Andere sehen Ihren Namen, Ihre Antwort und Ihre Begründung.
 ballot-rank = { $place }.
 ballot-none-of-these = (keine davon)
+ballot-none-label = Keine davon
 
 ## check
 
@@ -312,7 +313,6 @@ cluster-leading = Führt
 cluster-following = Folgt
 cluster-silent = Stumm
 cluster-unknown = Unbekannt
-cluster-proposals-with-status = { $status }: { $count }
 cluster-witness = Zeuge
 cluster-standby = Reserve
 cluster-role-voter = Stimmberechtigt
@@ -343,8 +343,6 @@ cluster-cluster-no-committee = Dieser Cluster hat kein Komitee, daher haben sein
 cluster-level = Stufe
 cluster-rules-level-apply = Es gelten die Regeln der Stufe { $level }.
 cluster-level-wait = { $reason }, daher muss Stufe { $level } warten.
-cluster-proposals = Anträge
-cluster-there-none-yet = Es gibt noch keine.
 
 ## command
 
@@ -648,7 +646,7 @@ effect-agent-terminated = bei Annahme wird der Teilnehmer { $target } endgültig
 
 election-no-other-option-vote = keine weitere Option hat eine Stimme
 election-no-other-option = keine weitere Option hat die nötige Mehrheit
-election-no-other-option-ahead = keine weitere Option liegt vor „None of these“ (keine davon)
+election-no-other-option-ahead = keine weitere Option liegt vor „Keine davon“
 election-wins = { $winner } gewinnt
 election-tie-between = Gleichstand zwischen { $tied }
 election-seats-filled = { $filled } von { $seats } Sitzen besetzt
@@ -702,6 +700,10 @@ follow-up-propose-copy = Als Kopie neu beantragen
 
 cluster-fork-detail = Ein Knoten hat gelogen oder wurde auf einen älteren Stand seiner Daten zurückgesetzt.
 cluster-forked = Der Verlauf des Clusters hat sich gespalten.
+cluster-gigabytes = { $size } GB
+cluster-free-disk = Freier Speicher
+cluster-version = Version
+cluster-what-to-do = Was zu tun ist
 
 ## home
 
@@ -1213,11 +1215,7 @@ meeting-place = Ort: { $place }
 meeting-none-can-change = Nichts davon lässt sich später ändern oder löschen. Bis Sie die Versammlung einberufen, wird niemand benachrichtigt.
 meeting-plan = Planen
 meeting-wording-takes-place-motion = Dieser Wortlaut tritt an die Stelle des Sachantrags.
-meeting-put-amended-motion = Geänderte Fassung einbringen
-meeting-options = Optionen: { $names }
 meeting-most-votes-win = Die meisten Stimmen gewinnen. Bei Gleichstand entscheidet das Los.
-meeting-put-election-again = Wahl erneut ansetzen
-meeting-put-run-off = Stichwahl ansetzen
 meeting-put-meeting = Der Versammlung vorlegen
 meeting-no-notice-yet = Noch nicht einberufen
 meeting-called = Einberufen
@@ -1233,7 +1231,6 @@ meeting-committee-certified-outcome = Das Komitee hat das Ergebnis von { $id } b
 meeting-sign-minutes = Protokoll unterschreiben
 meeting-amended = Dies ist { $motion } in der durch { $amendment } geänderten Fassung.
 meeting-amendment-decides-only-wording = Dies ist ein Änderungsantrag zu { $motion }. Er entscheidet nur über den Wortlaut.
-meeting-follows-candidates-who-left = Diese Wahl folgt auf { $election }, mit den verbliebenen Kandidierenden.
 meeting-replaced = Ersetzt durch { $copy }.
 meeting-not-notice-meeting = Dies stand nicht in der Einberufung der Versammlung.
 meeting-lot-recorded = { $winners }: durch Los, festgehalten von { $chair } und { $witness }.
@@ -1292,7 +1289,6 @@ meeting-two-chair-deputy = Von Versammlungsleitung, stellvertretender Leitung un
 meeting-notice = Einberufung
 meeting-gave-notice = { $name } hat die Versammlung am { $time } einberufen.
 meeting-none-given = Es gab keine.
-meeting-named-these-votes = Darin waren diese Abstimmungen genannt: { $titles }.
 meeting-attendance = Anwesenheit
 meeting-came = Gekommen: { $time }.
 meeting-left = Gegangen: { $time }.
@@ -1323,8 +1319,6 @@ meeting-print = Drucken
 meeting-save-file-check = <a>Speichern Sie die Datei</a>, um alles mit { $command } selbst zu prüfen.
 meeting-belongs-meeting = Dies gehört zur Versammlung <a>{ $title }</a>.
 meeting-propose-amendment = Änderungsantrag stellen
-meeting-candidate-withdraws = Jemand zieht die Kandidatur zurück
-meeting-put-without = Ohne { $name } ansetzen
 meeting-still-missing-more = Noch ausstehend: { $names } und { $unnamed } weitere.
 meeting-still-missing = Noch ausstehend: { $names }.
 meeting-give-proxy = Vollmacht erteilen
@@ -1369,11 +1363,9 @@ meeting-agenda = Tagesordnung
 meeting-there-nothing-vote-yet = Es gibt noch nichts abzustimmen.
 meeting-amendment-comes-first = Der Änderungsantrag dazu kommt zuerst.
 meeting-take-off-agenda = Von der Tagesordnung nehmen
-meeting-cancel = Annullieren
 meeting-add-motion-election = Sachantrag oder Wahl hinzufügen
 meeting-give-notice = Einberufen
 meeting-votes-notice-names = In der Einberufung genannte Abstimmungen
-meeting-other-items-one = Weitere Tagesordnungspunkte, einer pro Zeile
 meeting-members-see-meeting = Die Mitglieder sehen die Versammlung auf ihrer Startseite und erhalten eine E-Mail, wenn sie E-Mails bestellt haben. Die Einberufung lässt sich weder ändern noch löschen.
 meeting-more = Mehr
 meeting-change-withdraw-your-proxy = Ihre Vollmacht ändern oder zurückziehen
@@ -1394,6 +1386,31 @@ meeting-members-adopted-them = Die Mitglieder haben sie mit <a>{ $adopted_by }</
 meeting-before-first-meeting = Vor der ersten Versammlung stimmen alle Mitglieder über die Regeln ab: Einberufung, Beschlussfähigkeit und Vollmachten. Die Regeln treten in Kraft, sobald dieser Beschluss umgesetzt ist. Das dauert meist vier Tage.
 meeting-propose-other-rules = Andere Regeln beantragen
 meeting-propose-rules = Regeln beantragen
+meeting-amendment = Änderungsantrag: Er entscheidet nur über den Wortlaut
+meeting-amendment-title = Änderungsantrag: { $title }
+meeting-amendment-has-passed = Ein Änderungsantrag wurde angenommen. Über den neuen Wortlaut ist noch abzustimmen.
+meeting-added-candidates = Nachträglich von der Versammlungsleitung hinzugefügt: { $names }.
+meeting-check-moved-changes = Der Änderungsantrag enthielt diese Änderungen. Prüfen Sie, ob der Wortlaut unten alle enthält.
+meeting-items-before = Punkte vor den Abstimmungen, einer pro Zeile
+meeting-items-after = Punkte nach den Abstimmungen
+meeting-lacks-quorum = Für diese Abstimmung sind zu wenige Mitglieder anwesend.
+meeting-lot-fell-on = Das Los fiel auf { $winners }.
+meeting-move-to-new-wording = Auf den neuen Wortlaut übertragen
+meeting-needs-run-off = Ein Sitz ist noch unbesetzt, daher ist eine Stichwahl nötig.
+meeting-new-candidates = Neue Kandidierende, ein Name pro Zeile
+meeting-not-joined = Eingeladen, aber nicht beigetreten und daher nicht mitgezählt: { $count }.
+meeting-open-at-least-until = Frühestes Ende dieser Abstimmung: { $time }.
+meeting-proxy-accepted = Angenommen: { $time }.
+meeting-proxy-ended = Beendet: { $time }.
+meeting-proxy-waits = Eine Vollmacht wartet auf Ihre Antwort.
+meeting-put-again = Erneut vorlegen
+meeting-puts-again = Hiermit wird { $earlier } erneut vorgelegt.
+meeting-quorum = { $present } anwesend, { $represented } vertreten, { $needed } von { $members } nötig.
+meeting-stopped-for-good = Wird eine Abstimmung nach einer sichtbaren Stimme abgebrochen, kann sie in dieser Versammlung nicht erneut vorgelegt werden.
+meeting-take-part-now = Sie können jetzt teilnehmen.
+meeting-too-late = Die Versammlung endet, bevor diese Abstimmung enden könnte.
+meeting-vote-blocks-room = Mindestdauer dieser Abstimmung: { $duration }. So lange kann keine andere beginnen, und die Versammlung kann nicht enden.
+meeting-who-still-stands = Wer kandidiert weiterhin? Mindestens ein Name muss bleiben.
 
 ## member
 
@@ -1637,7 +1654,7 @@ outcome-approved-first = der Antrag war zunächst angenommen
 outcome-against-equal-tie = gleich viel dafür wie dagegen: Nach diesen Regeln ist der Antrag bei Gleichstand angenommen.
 outcome-against-equal-tie-does = gleich viel dafür wie dagegen: Bei Gleichstand ist der Antrag nicht angenommen.
 outcome-no-option-majority-needs = keine Option hat die nötige Mehrheit
-outcome-nobody-elected-no = niemand ist gewählt, da keine Option vor „None of these“ (keine davon) liegt
+outcome-nobody-elected-no = niemand ist gewählt, da keine Option vor „Keine davon“ liegt
 outcome-until = Bis { $until }
 outcome-opens = Ab { $opens }
 outcome-approved-refused = Zugestimmt: { $favour }, abgelehnt: { $against }.
@@ -1889,13 +1906,12 @@ propose-leave-empty-no-limit = Lassen Sie das Feld leer, wenn es keine Grenze gi
 propose-raise-shares-spend = Anteile erhöhen, um den Rest auszugeben
 propose-what-if-options-tied = Was gilt bei Gleichstand?
 propose-if-tie-decides = Wenn ein Gleichstand nichts entscheidet, können Sie eine Stichwahl durchführen.
-propose-add-none-these = „None of these“ (keine davon) hinzufügen. Gewinnt diese Option, bleibt der Sitz unbesetzt.
+propose-add-none-these = „Keine davon“ hinzufügen. Gewinnt diese Option, bleibt der Sitz unbesetzt.
 propose-what-does-need-win = Welche Mehrheit ist nötig?
 propose-what-does-option = Welche Mehrheit braucht eine Option?
 propose-if-none-you = Wenn keine sie erreicht, können Sie eine Stichwahl durchführen.
 propose-large-amount-needs = Ein hoher Betrag braucht eine größere Mehrheit. Wenn es keinen Betrag gibt, lassen Sie das Feld leer.
 propose-who-sees-answers = Wer sieht die Antworten?
-propose-visible-answers-vote = Bei sichtbaren Antworten endet die Abstimmung erst, wenn alle Anwesenden abgestimmt haben. In einer geheimen Abstimmung zählen Vollmachten nicht.
 propose-let-only-some = Nur bestimmte Mitglieder entscheiden lassen
 propose-choose-members-name = Wählen Sie Mitglieder namentlich oder ganze Gruppen aus. Wenn Sie niemanden auswählen, entscheiden alle.
 propose-all-members-kind = Oder alle Mitglieder einer Art
@@ -2190,6 +2206,8 @@ refusal-field-reason = Begründung
 refusal-field-name = Name
 refusal-field-report = Bericht
 refusal-field-agenda = Tagesordnung
+refusal-meeting-overtaken = der Änderungsantrag { $proposal } hat den Wortlaut bereits geändert. Legen Sie den Antrag erneut vor, und übertragen Sie diesen Änderungsantrag auf den neuen Wortlaut
+refusal-meeting-count-seen = die Abstimmung { $proposal } wurde bei sichtbarem Zwischenstand abgebrochen, daher kann diese Versammlung nicht erneut darüber abstimmen
 
 ## registrar
 
@@ -2516,7 +2534,7 @@ rules-options-most-votes-elected = Die { $seats } Optionen mit den meisten Stimm
 share-at-least = mindestens { $share }
 rules-win-option-needs = Um zu gewinnen, braucht eine Option mehr als die Hälfte der Stimmzettel, Enthaltungen nicht mitgezählt.
 rules-win-option-needs-more = Um zu gewinnen, braucht eine Option die Stimmen von mehr als der Hälfte aller Anwesenden und Vertretenen.
-rules-if-option-none = Gewinnt die Option „None of these“ (keine davon), bleibt der Sitz unbesetzt.
+rules-if-option-none = Gewinnt die Option „Keine davon“, bleibt der Sitz unbesetzt.
 
 ## safe
 
@@ -2577,6 +2595,7 @@ script-unnamed-device = Gerät ohne Namen
 script-google-app = der Google-App
 script-another-app = einer anderen App
 script-no-registrar = die Registrierungsstelle antwortet nicht; versuchen Sie es gleich noch einmal
+script-open-until = Die Abstimmung läuft bis { $time }.
 
 ## search
 
@@ -2716,7 +2735,7 @@ setting-expected-effect = Erwartete Wirkung
 setting-report-after = Frist für den Bericht
 setting-if-options-tied = Bei Gleichstand
 setting-win-needs = Zum Gewinnen nötig
-setting-if-none-these-wins = Wenn „None of these“ (keine davon) gewinnt
+setting-if-none-these-wins = Wenn „Keine davon“ gewinnt
 setting-seat-stays-empty = Der Sitz bleibt unbesetzt
 setting-seats = Sitze
 setting-choices-most = Höchstens wählbar

@@ -266,6 +266,7 @@ ballot-others-can-see-your-name = Others can see your name, your answer and your
 # A place in a ranking. It must have no spaces.
 ballot-rank = { $place }.
 ballot-none-of-these = (none of these)
+ballot-none-label = None of these
 
 ## check
 
@@ -315,7 +316,6 @@ cluster-leading = Leading
 cluster-following = Following
 cluster-silent = Silent
 cluster-unknown = Unknown
-cluster-proposals-with-status = { $count } { $status }
 cluster-witness = Witness
 cluster-standby = Standby
 cluster-role-voter = Voter
@@ -346,8 +346,6 @@ cluster-cluster-no-committee = This cluster has no committee, so its decisions h
 cluster-level = Level
 cluster-rules-level-apply = The rules of level { $level } apply.
 cluster-level-wait = { $reason }, so level { $level } has to wait.
-cluster-proposals = Proposals
-cluster-there-none-yet = There are none yet.
 
 ## command
 
@@ -705,6 +703,10 @@ follow-up-propose-copy = Propose a copy
 
 cluster-fork-detail = A node has lied, or was set back to an older copy of its data.
 cluster-forked = The cluster's history has forked.
+cluster-gigabytes = { $size } GB
+cluster-free-disk = Free disk
+cluster-version = Version
+cluster-what-to-do = What to do
 
 ## home
 
@@ -1213,11 +1215,7 @@ meeting-place = Place: { $place }
 meeting-none-can-change = None of this can change or be erased afterwards. Nobody is told until you give notice.
 meeting-plan = Plan it
 meeting-wording-takes-place-motion = This wording takes the place of the motion.
-meeting-put-amended-motion = Put the amended motion
-meeting-options = Options: { $names }
 meeting-most-votes-win = The most votes win. After a tie, a lot is drawn.
-meeting-put-election-again = Put the election again
-meeting-put-run-off = Put a run-off
 meeting-put-meeting = Put it to the meeting
 meeting-no-notice-yet = No notice yet
 meeting-called = Called
@@ -1233,7 +1231,6 @@ meeting-committee-certified-outcome = The committee has certified the outcome of
 meeting-sign-minutes = Sign the minutes
 meeting-amended = This is { $motion } as { $amendment } has amended it.
 meeting-amendment-decides-only-wording = This is an amendment of { $motion }. It decides only the wording.
-meeting-follows-candidates-who-left = This follows { $election }, with the candidates who are left.
 meeting-replaced = { $copy } has replaced it.
 meeting-not-notice-meeting = This was not in the notice of the meeting.
 meeting-lot-recorded = { $winners }: by lot, recorded by { $chair } and { $witness }.
@@ -1289,7 +1286,6 @@ meeting-two-chair-deputy = Two of the chair, the deputy and the secretary must s
 meeting-notice = Notice
 meeting-gave-notice = { $name } gave notice { $time }.
 meeting-none-given = None was given.
-meeting-named-these-votes = It named these votes: { $titles }.
 meeting-attendance = Attendance
 meeting-came = Came { $time }.
 meeting-left = Left { $time }.
@@ -1320,8 +1316,6 @@ meeting-print = Print
 meeting-save-file-check = <a>Save the file</a> to check all of this yourself, with { $command }.
 meeting-belongs-meeting = This belongs to the meeting <a>{ $title }</a>.
 meeting-propose-amendment = Propose an amendment
-meeting-candidate-withdraws = A candidate withdraws
-meeting-put-without = Put it without { $name }
 meeting-still-missing-more = Still missing: { $names } and { $unnamed } more.
 meeting-still-missing = Still missing: { $names }.
 meeting-give-proxy = Give a proxy
@@ -1366,11 +1360,9 @@ meeting-agenda = Agenda
 meeting-there-nothing-vote-yet = There is nothing to vote on yet.
 meeting-amendment-comes-first = Its amendment comes first.
 meeting-take-off-agenda = Take it off the agenda
-meeting-cancel = Cancel it
 meeting-add-motion-election = Add a motion or an election
 meeting-give-notice = Give notice
 meeting-votes-notice-names = Votes that the notice names
-meeting-other-items-one = Other items, one on each line
 meeting-members-see-meeting = The members see the meeting on their first page, and get a mail if they have asked for mails. The notice cannot change or be erased.
 meeting-more = More
 meeting-change-withdraw-your-proxy = Change or withdraw your proxy
@@ -1391,6 +1383,31 @@ meeting-members-adopted-them = The members adopted them in <a>{ $adopted_by }</a
 meeting-before-first-meeting = Before the first meeting, all members vote on its rules: the notice, the quorum and the proxies. The rules take effect once that decision is carried out, which usually takes four days.
 meeting-propose-other-rules = Propose other rules
 meeting-propose-rules = Propose rules
+meeting-amendment = Amendment: it decides only the wording
+meeting-amendment-title = Amendment: { $title }
+meeting-amendment-has-passed = An amendment has passed. The new wording still needs a vote.
+meeting-added-candidates = The chair added later: { $names }.
+meeting-check-moved-changes = The amendment made these changes. Check that the wording below has all of them.
+meeting-items-before = Items before the votes, one on each line
+meeting-items-after = Items after the votes
+meeting-lacks-quorum = Too few members are present for this vote.
+meeting-lot-fell-on = The lot fell on { $winners }.
+meeting-move-to-new-wording = Move it to the new wording
+meeting-needs-run-off = A seat is still empty, so this needs a run-off.
+meeting-new-candidates = New candidates, one on each line
+meeting-not-joined = { $count } invited, but not joined, and so not counted.
+meeting-open-at-least-until = This vote stays open at least until { $time }.
+meeting-proxy-accepted = Accepted { $time }.
+meeting-proxy-ended = Ended { $time }.
+meeting-proxy-waits = A proxy waits for your answer.
+meeting-put-again = Put it again
+meeting-puts-again = This puts { $earlier } again.
+meeting-quorum = { $present } present, { $represented } represented, { $needed } of { $members } needed.
+meeting-stopped-for-good = A vote that is cancelled after a visible ballot cannot be put again in this meeting.
+meeting-take-part-now = You can take part now.
+meeting-too-late = The meeting ends before this vote could.
+meeting-vote-blocks-room = This vote must stay open for { $duration }. Meanwhile no other vote can open, and the meeting cannot end.
+meeting-who-still-stands = Who still stands? Keep at least one.
 
 ## member
 
@@ -1892,7 +1909,6 @@ propose-what-does-option = What does an option need to win?
 propose-if-none-you = If none has it, you can hold a run-off.
 propose-large-amount-needs = A large amount needs a larger majority. Leave it empty if there is none.
 propose-who-sees-answers = Who sees the answers?
-propose-visible-answers-vote = With visible answers, the vote ends only when all who are present have voted. Proxies do not count in a secret vote.
 propose-let-only-some = Let only some members decide
 propose-choose-members-name = Choose members by name, or choose groups. If you choose nobody, everybody decides.
 propose-all-members-kind = Or all members of a kind
@@ -2187,6 +2203,8 @@ refusal-field-reason = reason
 refusal-field-name = name
 refusal-field-report = report
 refusal-field-agenda = agenda
+refusal-meeting-overtaken = the amendment { $proposal } has changed the wording already. Put the motion again, and move this amendment to the new wording
+refusal-meeting-count-seen = the vote { $proposal } was cancelled while everybody saw its count, so this meeting cannot vote on it again
 
 ## registrar
 
@@ -2572,6 +2590,7 @@ script-unnamed-device = Device without a name
 script-google-app = the Google app
 script-another-app = another app
 script-no-registrar = the registrar does not answer; try again in a moment
+script-open-until = Voting stays open until { $time }.
 
 ## search
 

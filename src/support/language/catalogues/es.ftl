@@ -260,6 +260,7 @@ ballot-nobody-sees-your = Nadie ve su respuesta hasta que termine la votación. 
 ballot-others-can-see-your-name = Los demás pueden ver su nombre, su respuesta y su motivo.
 ballot-rank = { $place }.
 ballot-none-of-these = (ninguna de estas)
+ballot-none-label = Ninguna de estas
 
 ## check
 
@@ -312,7 +313,6 @@ cluster-leading = Líder
 cluster-following = Seguidor
 cluster-silent = Sin respuesta
 cluster-unknown = Desconocido
-cluster-proposals-with-status = { $status }: { $count }
 cluster-witness = Testigo
 cluster-standby = Reserva
 cluster-role-voter = Con voto
@@ -343,8 +343,6 @@ cluster-cluster-no-committee = Este clúster no tiene comité, así que sus deci
 cluster-level = Nivel
 cluster-rules-level-apply = Se aplican las reglas del nivel { $level }.
 cluster-level-wait = { $reason }, así que el nivel { $level } debe esperar.
-cluster-proposals = Propuestas
-cluster-there-none-yet = Aún no hay ninguna.
 
 ## command
 
@@ -705,6 +703,10 @@ follow-up-propose-copy = Proponer una copia
 
 cluster-fork-detail = Un nodo ha mentido o se restauró con una copia anterior de sus datos.
 cluster-forked = El historial del clúster se ha bifurcado.
+cluster-gigabytes = { $size } GB
+cluster-free-disk = Disco libre
+cluster-version = Versión
+cluster-what-to-do = Qué hacer
 
 ## home
 
@@ -1213,11 +1215,7 @@ meeting-place = Lugar: { $place }
 meeting-none-can-change = Nada de esto se podrá cambiar ni borrar después. No se avisa a nadie hasta que usted convoque.
 meeting-plan = Programarla
 meeting-wording-takes-place-motion = Esta redacción sustituye a la moción.
-meeting-put-amended-motion = Someter la moción enmendada
-meeting-options = Opciones: { $names }
 meeting-most-votes-win = Gana la opción más votada. Si hay empate, se hace un sorteo.
-meeting-put-election-again = Repetir la elección
-meeting-put-run-off = Pasar a segunda vuelta
 meeting-put-meeting = Someter a la asamblea
 meeting-no-notice-yet = Aún sin convocar
 meeting-called = Convocada
@@ -1233,7 +1231,6 @@ meeting-committee-certified-outcome = El comité ha certificado el resultado de 
 meeting-sign-minutes = Firmar el acta
 meeting-amended = Esta es { $motion } con los cambios de la enmienda { $amendment }.
 meeting-amendment-decides-only-wording = Esta es una enmienda a { $motion }. Solo decide la redacción.
-meeting-follows-candidates-who-left = Es la continuación de { $election }, con las candidaturas que quedan.
 meeting-replaced = { $copy } la ha sustituido.
 meeting-not-notice-meeting = Esto no figuraba en la convocatoria de la asamblea.
 meeting-lot-recorded = { $winners }: por sorteo, registrado por { $chair } y { $witness }.
@@ -1295,7 +1292,6 @@ meeting-two-chair-deputy = Deben firmarla dos de estos cargos: presidencia, vice
 meeting-notice = Convocatoria
 meeting-gave-notice = { $name } convocó la asamblea el { $time }.
 meeting-none-given = No la hubo.
-meeting-named-these-votes = Incluía estas votaciones: { $titles }.
 meeting-attendance = Asistencia
 meeting-came = Llegó el { $time }.
 meeting-left = Salió el { $time }.
@@ -1326,8 +1322,6 @@ meeting-print = Imprimir
 meeting-save-file-check = <a>Guarde el archivo</a> para comprobarlo todo por su cuenta, con { $command }.
 meeting-belongs-meeting = Esto forma parte de la asamblea <a>{ $title }</a>.
 meeting-propose-amendment = Proponer una enmienda
-meeting-candidate-withdraws = Se retira una candidatura
-meeting-put-without = Someter sin { $name }
 meeting-still-missing-more = Aún sin votar: { $names } y { $unnamed } más.
 meeting-still-missing = Aún sin votar: { $names }.
 meeting-give-proxy = Dar un poder
@@ -1372,11 +1366,9 @@ meeting-agenda = Orden del día
 meeting-there-nothing-vote-yet = Aún no hay nada que votar.
 meeting-amendment-comes-first = Antes se vota la enmienda a este punto.
 meeting-take-off-agenda = Quitar del orden del día
-meeting-cancel = Cancelarla
 meeting-add-motion-election = Añadir moción o elección
 meeting-give-notice = Convocar
 meeting-votes-notice-names = Votaciones que figuran en la convocatoria
-meeting-other-items-one = Otros puntos, uno por línea
 meeting-members-see-meeting = Los miembros ven la asamblea en su página de inicio y reciben un correo si pidieron recibirlos. La convocatoria no se puede cambiar ni borrar.
 meeting-more = Más
 meeting-change-withdraw-your-proxy = Cambiar o retirar su poder
@@ -1397,6 +1389,31 @@ meeting-members-adopted-them = Los miembros las aprobaron en <a>{ $adopted_by }<
 meeting-before-first-meeting = Antes de la primera asamblea, todos los miembros votan sus reglas: la convocatoria, el cuórum y los poderes. Las reglas entran en vigor cuando esa decisión se lleva a cabo, lo que suele tardar cuatro días.
 meeting-propose-other-rules = Proponer otras reglas
 meeting-propose-rules = Proponer reglas
+meeting-amendment = Enmienda: solo decide la redacción
+meeting-amendment-title = Enmienda: { $title }
+meeting-amendment-has-passed = Se ha aprobado una enmienda. Falta votar la nueva redacción.
+meeting-added-candidates = La presidencia añadió después: { $names }.
+meeting-check-moved-changes = La enmienda hacía estos cambios. Compruebe que la redacción siguiente los incluye todos.
+meeting-items-before = Puntos antes de las votaciones, uno por línea
+meeting-items-after = Puntos después de las votaciones
+meeting-lacks-quorum = No hay suficientes miembros presentes para esta votación.
+meeting-lot-fell-on = El sorteo recayó en { $winners }.
+meeting-move-to-new-wording = Trasladar a la nueva redacción
+meeting-needs-run-off = Queda un puesto vacante, así que hace falta una segunda vuelta.
+meeting-new-candidates = Nuevas candidaturas, una por línea
+meeting-not-joined = Personas invitadas que no se han unido y no cuentan: { $count }.
+meeting-open-at-least-until = Esta votación sigue abierta al menos hasta el { $time }.
+meeting-proxy-accepted = Aceptado el { $time }.
+meeting-proxy-ended = Terminó el { $time }.
+meeting-proxy-waits = Un poder espera su respuesta.
+meeting-put-again = Someter de nuevo
+meeting-puts-again = Con esto se somete de nuevo { $earlier }.
+meeting-quorum = Presentes: { $present }; representados: { $represented }; cuórum: { $needed } de { $members }.
+meeting-stopped-for-good = Una votación cancelada tras un voto visible no puede someterse de nuevo en esta asamblea.
+meeting-take-part-now = Ya puede participar.
+meeting-too-late = La asamblea termina antes de que pueda terminar esta votación.
+meeting-vote-blocks-room = Esta votación debe durar { $duration }. Mientras tanto no puede abrirse otra ni terminar la asamblea.
+meeting-who-still-stands = ¿Qué candidaturas siguen? Mantenga al menos una.
 
 ## member
 
@@ -1643,7 +1660,7 @@ outcome-approved-first = antes se había aprobado
 outcome-against-equal-tie = hay tantos votos a favor como en contra: con estas normas, en caso de empate se aprueba.
 outcome-against-equal-tie-does = hay tantos votos a favor como en contra: en caso de empate no se aprueba.
 outcome-no-option-majority-needs = ninguna opción tiene la mayoría necesaria
-outcome-nobody-elected-no = no se elige a nadie, porque ninguna opción supera a «None of these» (ninguna de estas)
+outcome-nobody-elected-no = no se elige a nadie, porque ninguna opción supera a «Ninguna de estas»
 outcome-until = Hasta el { $until }
 outcome-opens = Se abre el { $opens }
 outcome-approved-refused = Aprobaciones: { $favour }; rechazos: { $against }.
@@ -1901,13 +1918,12 @@ propose-leave-empty-no-limit = Déjelo vacío si no hay límite.
 propose-raise-shares-spend = Aumentar las partes para gastar lo que sobre
 propose-what-if-options-tied = ¿Qué pasa si hay empate?
 propose-if-tie-decides = Si un empate no decide nada, puede celebrar una segunda vuelta.
-propose-add-none-these = Añadir «None of these» (ninguna de estas). Si gana, el puesto queda vacante.
+propose-add-none-these = Añadir «Ninguna de estas». Si gana, el puesto queda vacante.
 propose-what-does-need-win = ¿Qué necesita para ganar?
 propose-what-does-option = ¿Qué necesita una opción para ganar?
 propose-if-none-you = Si ninguna lo consigue, puede celebrar una segunda vuelta.
 propose-large-amount-needs = Un importe alto exige una mayoría más amplia. Déjelo vacío si no hay importe.
 propose-who-sees-answers = ¿Quién ve las respuestas?
-propose-visible-answers-vote = Con respuestas visibles, la votación solo termina cuando han votado todos los presentes. Los poderes no cuentan en una votación secreta.
 propose-let-only-some = Que decidan solo algunos miembros
 propose-choose-members-name = Elija miembros por su nombre, o elija grupos. Si no elige a nadie, deciden todos.
 propose-all-members-kind = O todos los miembros de un tipo
@@ -2202,6 +2218,8 @@ refusal-field-reason = motivo
 refusal-field-name = nombre
 refusal-field-report = informe
 refusal-field-agenda = orden del día
+refusal-meeting-overtaken = la enmienda { $proposal } ya ha cambiado la redacción. Someta de nuevo la moción y traslade esta enmienda a la nueva redacción
+refusal-meeting-count-seen = la votación { $proposal } se canceló con el recuento a la vista, así que esta asamblea no puede repetirla
 
 ## registrar
 
@@ -2601,6 +2619,7 @@ script-unnamed-device = Dispositivo sin nombre
 script-google-app = la aplicación de Google
 script-another-app = otra aplicación
 script-no-registrar = el servicio de registro no responde; inténtelo de nuevo en un momento
+script-open-until = La votación sigue abierta hasta las { $time }.
 
 ## search
 
@@ -2740,7 +2759,7 @@ setting-expected-effect = Efecto esperado
 setting-report-after = Informe al cabo de
 setting-if-options-tied = Si hay empate
 setting-win-needs = Para ganar necesita
-setting-if-none-these-wins = Si gana «None of these» (ninguna de estas)
+setting-if-none-these-wins = Si gana «Ninguna de estas»
 setting-seat-stays-empty = El puesto queda vacante
 setting-seats = Puestos
 setting-choices-most = Opciones por votante, como máximo

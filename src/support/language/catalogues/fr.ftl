@@ -263,6 +263,7 @@ ballot-nobody-sees-your = Personne ne voit votre réponse avant la fin du vote. 
 ballot-others-can-see-your-name = Les autres voient votre nom, votre réponse et votre justification.
 ballot-rank = { $place }.
 ballot-none-of-these = (aucune de ces options)
+ballot-none-label = Aucune de ces options
 
 ## check
 
@@ -315,7 +316,6 @@ cluster-leading = Meneur
 cluster-following = Suiveur
 cluster-silent = Sans réponse
 cluster-unknown = Inconnu
-cluster-proposals-with-status = { $status } : { $count }
 cluster-witness = Témoin
 cluster-standby = En réserve
 cluster-role-voter = Votant
@@ -346,8 +346,6 @@ cluster-cluster-no-committee = Ce cluster n’a pas de comité de certification�
 cluster-level = Niveau
 cluster-rules-level-apply = Les règles du niveau { $level } s’appliquent.
 cluster-level-wait = { $reason } : le niveau { $level } doit donc attendre.
-cluster-proposals = Propositions
-cluster-there-none-yet = Il n’y en a pas encore.
 
 ## command
 
@@ -714,6 +712,10 @@ follow-up-propose-copy = Proposer une copie
 
 cluster-fork-detail = Un nœud a menti, ou a été ramené à une copie plus ancienne de ses données.
 cluster-forked = L’historique du cluster a divergé.
+cluster-gigabytes = { $size } Go
+cluster-free-disk = Disque libre
+cluster-version = Version
+cluster-what-to-do = Que faire
 
 ## home
 
@@ -1222,11 +1224,7 @@ meeting-place = Lieu : { $place }
 meeting-none-can-change = Rien de cela ne pourra être modifié ni effacé ensuite. Personne n’est prévenu avant que vous envoyiez la convocation.
 meeting-plan = Planifier
 meeting-wording-takes-place-motion = Cette formulation remplace la motion.
-meeting-put-amended-motion = Soumettre la motion amendée
-meeting-options = Options : { $names }
 meeting-most-votes-win = Le plus grand nombre de voix l’emporte. En cas d’égalité, on tire au sort.
-meeting-put-election-again = Refaire l’élection
-meeting-put-run-off = Soumettre un second tour
 meeting-put-meeting = Soumettre à l’assemblée
 meeting-no-notice-yet = Pas encore convoquée
 meeting-called = Convoquée
@@ -1242,7 +1240,6 @@ meeting-committee-certified-outcome = Le comité de certification a certifié le
 meeting-sign-minutes = Signer le procès-verbal
 meeting-amended = Il s’agit de la motion { $motion }, modifiée par l’amendement { $amendment }.
 meeting-amendment-decides-only-wording = Il s’agit d’un amendement à { $motion }. Il ne décide que de la formulation.
-meeting-follows-candidates-who-left = Ce vote fait suite à { $election }, avec les candidatures restantes.
 meeting-replaced = { $copy } remplace cette proposition.
 meeting-not-notice-meeting = Ce point ne figurait pas dans la convocation de l’assemblée.
 meeting-lot-recorded = { $winners } : par tirage au sort, consigné par { $chair } et { $witness }.
@@ -1301,7 +1298,6 @@ meeting-two-chair-deputy = Il doit être signé par deux personnes parmi la pré
 meeting-notice = Convocation
 meeting-gave-notice = { $name } a envoyé la convocation le { $time }.
 meeting-none-given = Aucune n’a été envoyée.
-meeting-named-these-votes = Elle annonçait ces votes : { $titles }.
 meeting-attendance = Présences
 meeting-came = Arrivée le { $time }.
 meeting-left = Départ le { $time }.
@@ -1332,8 +1328,6 @@ meeting-print = Imprimer
 meeting-save-file-check = <a>Enregistrez le fichier</a> pour tout vérifier vous-même, avec { $command }.
 meeting-belongs-meeting = Ce point relève de l’assemblée <a>{ $title }</a>.
 meeting-propose-amendment = Proposer un amendement
-meeting-candidate-withdraws = Une candidature est retirée
-meeting-put-without = Soumettre sans { $name }
 meeting-still-missing-more = { $unnamed ->
     [one] Il manque encore : { $names } et { $unnamed } autre.
    *[other] Il manque encore : { $names } et { $unnamed } autres.
@@ -1381,11 +1375,9 @@ meeting-agenda = Ordre du jour
 meeting-there-nothing-vote-yet = Rien n’est encore soumis au vote.
 meeting-amendment-comes-first = Son amendement passe d’abord.
 meeting-take-off-agenda = Retirer de l’ordre du jour
-meeting-cancel = Annuler ce point
 meeting-add-motion-election = Ajouter une motion ou une élection
 meeting-give-notice = Envoyer la convocation
 meeting-votes-notice-names = Votes annoncés dans la convocation
-meeting-other-items-one = Autres points, un par ligne
 meeting-members-see-meeting = Les membres voient l’assemblée sur leur page d’accueil, et reçoivent un courriel s’ils en ont fait la demande. La convocation ne peut être ni modifiée ni effacée.
 meeting-more = Plus
 meeting-change-withdraw-your-proxy = Modifier ou retirer votre procuration
@@ -1406,6 +1398,31 @@ meeting-members-adopted-them = Les membres les ont adoptées par le vote <a>{ $a
 meeting-before-first-meeting = Avant la première assemblée, tous les membres votent sur ses règles : convocation, quorum et procurations. Elles entrent en vigueur une fois cette décision mise en œuvre, ce qui prend en général quatre jours.
 meeting-propose-other-rules = Proposer d’autres règles
 meeting-propose-rules = Proposer des règles
+meeting-amendment = Amendement : il ne décide que de la formulation
+meeting-amendment-title = Amendement : { $title }
+meeting-amendment-has-passed = Un amendement a été adopté. Il reste à voter sur la nouvelle formulation.
+meeting-added-candidates = Ajout ultérieur de la présidence : { $names }.
+meeting-check-moved-changes = L’amendement apportait ces changements. Vérifiez que la formulation ci-dessous les contient tous.
+meeting-items-before = Points avant les votes, un par ligne
+meeting-items-after = Points après les votes
+meeting-lacks-quorum = Trop peu de membres sont présents pour ce vote.
+meeting-lot-fell-on = Le sort a désigné { $winners }.
+meeting-move-to-new-wording = Reporter sur la nouvelle formulation
+meeting-needs-run-off = Un siège reste vacant : il faut un second tour.
+meeting-new-candidates = Nouvelles candidatures, une par ligne
+meeting-not-joined = Personnes invitées non inscrites, donc non comptées : { $count }.
+meeting-open-at-least-until = Ce vote reste ouvert au moins jusqu’au { $time }.
+meeting-proxy-accepted = Acceptée le { $time }.
+meeting-proxy-ended = Terminée le { $time }.
+meeting-proxy-waits = Une procuration attend votre réponse.
+meeting-put-again = Soumettre à nouveau
+meeting-puts-again = Cette proposition soumet à nouveau { $earlier }.
+meeting-quorum = Présents : { $present } ; représentés : { $represented } ; quorum : { $needed } sur { $members }.
+meeting-stopped-for-good = Un vote annulé après un bulletin visible ne peut plus être soumis à cette assemblée.
+meeting-take-part-now = Vous pouvez participer dès maintenant.
+meeting-too-late = L’assemblée se termine avant que ce vote puisse prendre fin.
+meeting-vote-blocks-room = Ce vote doit durer { $duration }. Entre-temps, aucun autre vote ne peut s’ouvrir, et l’assemblée ne peut pas se terminer.
+meeting-who-still-stands = Quelles candidatures restent ? Gardez-en au moins une.
 
 ## member
 
@@ -1652,7 +1669,7 @@ outcome-approved-first = elle avait d’abord été approuvée
 outcome-against-equal-tie = autant de pour que de contre : selon ces règles, l’égalité vaut approbation.
 outcome-against-equal-tie-does = autant de pour que de contre : l’égalité ne vaut pas approbation.
 outcome-no-option-majority-needs = aucune option n’a la majorité requise
-outcome-nobody-elected-no = personne n’est élu, car aucune option ne devance « None of these » (aucune de ces options)
+outcome-nobody-elected-no = personne n’est élu, car aucune option ne devance « Aucune de ces options »
 outcome-until = Jusqu’au { $until }
 outcome-opens = Ouverture le { $opens }
 outcome-approved-refused = { $favour ->
@@ -1910,13 +1927,12 @@ propose-leave-empty-no-limit = Laissez vide pour ne pas fixer de limite.
 propose-raise-shares-spend = Augmenter les parts pour dépenser ce qui reste
 propose-what-if-options-tied = Que faire en cas d’égalité ?
 propose-if-tie-decides = Si une égalité ne décide rien, vous pouvez organiser un second tour.
-propose-add-none-these = Ajouter « None of these » (aucune de ces options). Si ce choix l’emporte, le siège reste vacant.
+propose-add-none-these = Ajouter « Aucune de ces options ». Si ce choix l’emporte, le siège reste vacant.
 propose-what-does-need-win = Que faut-il pour l’emporter ?
 propose-what-does-option = Que faut-il à une option pour l’emporter ?
 propose-if-none-you = Si aucune n’y parvient, vous pouvez organiser un second tour.
 propose-large-amount-needs = Un montant élevé demande une majorité plus large. Laissez vide s’il n’y a pas de montant.
 propose-who-sees-answers = Qui voit les réponses ?
-propose-visible-answers-vote = Avec des réponses visibles, le vote ne se termine que lorsque tous les présents ont voté. Les procurations ne comptent pas dans un vote secret.
 propose-let-only-some = Réserver la décision à certains membres
 propose-choose-members-name = Choisissez des membres par leur nom, ou des groupes. Si vous ne choisissez personne, tout le monde décide.
 propose-all-members-kind = Ou tous les membres d’un même type
@@ -2211,6 +2227,8 @@ refusal-field-reason = justification
 refusal-field-name = nom
 refusal-field-report = rapport
 refusal-field-agenda = ordre du jour
+refusal-meeting-overtaken = l’amendement { $proposal } a déjà modifié la formulation. Soumettez à nouveau la motion, puis reportez cet amendement sur la nouvelle formulation
+refusal-meeting-count-seen = le vote { $proposal } a été annulé alors que le décompte était visible : cette assemblée ne peut donc pas le refaire
 
 ## registrar
 
@@ -2607,6 +2625,7 @@ script-unnamed-device = Appareil sans nom
 script-google-app = l’application Google
 script-another-app = une autre application
 script-no-registrar = le service d’inscription ne répond pas ; réessayez dans un instant
+script-open-until = Le vote reste ouvert jusqu’à { $time }.
 
 ## search
 
@@ -2746,7 +2765,7 @@ setting-expected-effect = Effet attendu
 setting-report-after = Rapport après
 setting-if-options-tied = En cas d’égalité
 setting-win-needs = Pour l’emporter, il faut
-setting-if-none-these-wins = Si « None of these » (aucune de ces options) l’emporte
+setting-if-none-these-wins = Si « Aucune de ces options » l’emporte
 setting-seat-stays-empty = Le siège reste vacant
 setting-seats = Sièges
 setting-choices-most = Choix, au maximum

@@ -157,6 +157,44 @@ fn every_catalogue_has_all_messages_with_their_arguments_and_plural_forms() {
 }
 
 #[test]
+fn plural_forms_are_those_of_browsers() {
+    let forms = ["zero", "one", "two", "few", "many"].map(|it| format!(" [{it}] {it}\n"));
+    let source = format!("m = {{ $n ->\n{} *[other] other\n }}", forms.concat());
+    for language in SOURCES
+        .iter()
+        .filter_map(|(tag, _)| Language::all().find(|it| it.tag() == *tag))
+    {
+        let script = format!(
+            "const rules = new Intl.PluralRules('{}'); for (let n = 0; n < 1300; n++) console.log(rules.select(n))",
+            language.tag()
+        );
+        let output = std::process::Command::new("node")
+            .args(["-e", &script])
+            .output()
+            .unwrap();
+        let bundle = crate::catalogue::parse(language.tag(), &source);
+        let pattern = bundle.get_message("m").unwrap().value().unwrap();
+        let own = (0..1_300).map(|n| {
+            let arguments =
+                fluent_bundle::FluentArgs::from_iter([("n", language.number(n.into()))]);
+            bundle
+                .format_pattern(pattern, Some(&arguments), &mut Vec::new())
+                .into_owned()
+        });
+        assert!(
+            own.eq(std::str::from_utf8(&output.stdout).unwrap().lines()),
+            "{}",
+            language.tag()
+        );
+        assert!(
+            t!("time-day-days", days = 180_u32)
+                .in_language(language)
+                .contains("180")
+        );
+    }
+}
+
+#[test]
 fn planted_faults_are_found() {
     let english = "a = <a>Hi</a> { $name }\nb = { $n ->\n [one] One\n *[other] Many\n }\n";
     let good = english.replace("Hi", "Hallo");

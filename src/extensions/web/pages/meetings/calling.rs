@@ -159,7 +159,7 @@ pub(super) async fn rules(
     };
     let title = t!("meeting-rules-meetings");
     let mut document = json!({
-        "title": title.to_string(), "description": "", "type": ProposalType::ConfigurationChange, "open": true,
+        "title": title.in_language(shell.language), "description": "", "type": ProposalType::ConfigurationChange, "open": true,
         "content": {MEETING_RULES_FIELD: rules}, "voting_period_s": u64::from(days) * 86_400,
     });
     if let Some(space) = shell.space() {

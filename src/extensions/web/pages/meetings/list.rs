@@ -7,6 +7,7 @@ use aegis_ledger::{ProposalNo, Role};
 use askama::Template;
 use askama::filters::HtmlSafe;
 
+use super::own_attendance;
 use crate::api::{Api, ApiError, read, visible_items};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
@@ -20,10 +21,11 @@ const SHOWN: usize = 50;
 #[derive(Template)]
 #[template(
     ext = "html",
-    source = r#"<li><div class="margin">{{ self::mark_of(meeting) }} <span>{{ Moment::from(meeting.starts_at.to_owned()) }}</span></div><p><a href="/meetings/{{ meeting.meeting_id }}" dir="auto">{{ meeting.title }}</a><br><bdi>{{ meeting.place }}</bdi></p></li>"#
+    source = r#"<li><div class="margin">{{ self::mark_of(meeting) }} <span>{{ Moment::from(meeting.starts_at.to_owned()) }}</span></div><p><a href="/meetings/{{ meeting.meeting_id }}" dir="auto">{{ meeting.title }}</a><br><bdi>{{ meeting.place }}</bdi>{% if let Some(task) = task %}<br><b>{{ task }}</b>{% endif %}</p></li>"#
 )]
 pub(in crate::pages) struct MeetingRow {
     meeting: MeetingSummary,
+    pub(in crate::pages) task: Option<Text>,
 }
 
 impl HtmlSafe for MeetingRow {}
@@ -60,11 +62,18 @@ impl MeetingRow {
                 Some(MeetingStatus::Called | MeetingStatus::Gathering | MeetingStatus::Running)
             )
         });
-        Ok(found
-            .into_iter()
-            .rev()
-            .map(|meeting| Self { meeting })
-            .collect())
+        let mut rows = Vec::new();
+        for meeting in found.into_iter().rev() {
+            let task = match own_attendance(api, shell, &meeting).await? {
+                Some(own) if !own.offers.is_empty() => Some(t!("meeting-proxy-waits")),
+                _ if meeting.status == MeetingStatus::Called || !shell.has_role(Role::Member) => {
+                    None
+                }
+                _ => Some(t!("meeting-take-part-now")),
+            };
+            rows.push(Self { meeting, task });
+        }
+        Ok(rows)
     }
 }
 
@@ -99,7 +108,10 @@ pub(super) async fn page(
         meetings: list
             .meetings
             .into_iter()
-            .map(|meeting| MeetingRow { meeting })
+            .map(|meeting| MeetingRow {
+                meeting,
+                task: None,
+            })
             .collect(),
         older: list.next_cursor.map(|cursor| {
             link(

@@ -13,12 +13,14 @@ use aegis_ledger::{AgentId, LedgerTime, without_salt};
 use askama::Template;
 
 use super::ReaderRights;
+use super::agenda::Agenda;
 use super::form::{SigningButton, SigningForm, render};
-use super::note::record_of;
+use super::note::{item_title, record_of};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::pages::count::CountView;
+use crate::pages::markdown::Description;
 use crate::pages::outcome::{ProposalRow, minuted_result};
 use crate::pages::signed_form::refusal;
 use crate::people::Names;
@@ -45,7 +47,7 @@ struct MinutesPage {
 struct MinutedVote {
     row: Vec<ProposalRow>,
     closed_at: Option<LedgerTime>,
-    text: String,
+    text: Description,
     /// The reason for the outcome, and the count.
     count: Option<(Text, CountView)>,
     remarks: Vec<Text>,
@@ -81,14 +83,35 @@ impl MinutesPage {
         }
     }
 
-    /// Lists the titles of the proposals that the notice has named.
-    fn noticed(&self) -> Text {
-        let items = self
-            .meeting
-            .items
+    /// Lists the items that the notice has named.
+    fn noticed(&self) -> Vec<Text> {
+        let (before, after) = self.meeting.agenda_texts();
+        let groups = Agenda(&self.meeting).groups().into_iter();
+        let named = groups.filter_map(|group| group.into_iter().find(|it| it.is_named));
+        let votes = named.map(|it| t!("letter-vote-title", title = item_title(it)));
+        before
             .iter()
-            .filter(|it| it.is_noticed && it.amends.or(it.narrows).is_none());
-        Text::joined(items.map(|it| t!("language-quoted", name = it.title)), "; ")
+            .map(Text::verbatim)
+            .chain(votes)
+            .chain(after.iter().map(Text::verbatim))
+            .collect()
+    }
+
+    fn proxies_of(&self, giver: &AgentId) -> Vec<Text> {
+        let given = self.minutes.proxies.iter().filter(|it| it.giver == *giver);
+        let sentences = given.flat_map(|proxy| {
+            [
+                Some(t!("meeting-gave-proxy", holder = self.name(&proxy.holder))),
+                Some(t!(
+                    "meeting-proxy-accepted",
+                    time = Moment::from(proxy.accepted_at)
+                )),
+                proxy
+                    .ended_at
+                    .map(|at| t!("meeting-proxy-ended", time = Moment::from(at))),
+            ]
+        });
+        sentences.flatten().collect()
     }
 
     fn change(&self, change: &ElectorChange) -> Text {
@@ -134,7 +157,7 @@ async fn minuted(
     );
     Ok(MinutedVote {
         closed_at: proposal.state.closed_at.map(|time| time.0),
-        text: proposal.description.clone(),
+        text: Description::of(&proposal),
         row: ProposalRow::read_all(api, vec![proposal]).await?,
         count,
         remarks,
@@ -172,6 +195,7 @@ pub(super) async fn page(
         attendees
             .iter()
             .map(|it| &it.agent_id)
+            .chain(minutes.proxies.iter().map(|it| &it.holder))
             .chain(minutes.changes.iter().map(|it| &it.agent_id)),
     );
     let names = Names::read(api, people).await?;

@@ -1,16 +1,19 @@
 //! The pages of meetings.
 
+mod agenda;
 mod calling;
 mod copies;
 mod form;
 mod list;
+mod lots;
 mod minutes;
 mod note;
 mod page;
+mod projector;
 mod proxy;
 mod room;
 
-use aegis_answers::meetings::{self, AttendeeAnswer, MeetingAnswer};
+use aegis_answers::meetings::{self, AttendeeAnswer, MeetingAnswer, MeetingSummary};
 use aegis_ledger::Role;
 
 use crate::api::{Api, ApiError, read};
@@ -39,9 +42,10 @@ pub(super) async fn respond(
     shell.visit(api, meeting.space.as_ref()).await?;
     match page {
         "" => page::page(api, shell, meeting, request).await,
-        "projector" => room::projector(api, shell, meeting).await,
+        "projector" => projector::page(api, shell, meeting).await,
         "proxy" => proxy::page(api, shell, meeting, request).await,
         "copy" => copies::page(api, shell, meeting, request).await,
+        "lot" => lots::page(api, shell, meeting, request).await,
         "minutes" => minutes::page(api, shell, meeting, request).await,
         _ => Err(ApiError::hidden()),
     }
@@ -77,7 +81,7 @@ impl ReaderRights {
 async fn own_attendance(
     api: &dyn Api,
     shell: &Shell,
-    meeting: &MeetingAnswer,
+    meeting: &MeetingSummary,
 ) -> Result<Option<AttendeeAnswer>, ApiError> {
     let Some(reader) = &shell.reader else {
         return Ok(None);

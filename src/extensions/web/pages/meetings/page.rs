@@ -1,11 +1,13 @@
 //! The page of a meeting, on which members sign in and follow the votes, and the chair opens and closes them.
 
 use aegis_answers::meetings::{
-    AttendeeAnswer, CurrentVote, ItemAnswer, MeetingAnswer, MeetingStatus,
+    self, AttendeeAnswer, CurrentVote, ItemAnswer, MeetingAnswer, MeetingQuorum, MeetingStatus,
+    VOTES_LINE,
 };
 use aegis_answers::proposals::{self, Proposal};
-use aegis_explain::meeting::meeting_rules;
-use aegis_explain::{ElectionOutcome, OptionLabels};
+use aegis_explain::ElectionOutcome;
+use aegis_explain::meeting::{meeting_rules, title_of};
+use aegis_explain::time::duration;
 use aegis_language::{Text, t};
 use aegis_ledger::acts::{
     AcceptProxy, Attend, CallLast, CancelVote, EndMeeting, GiveNotice, OpenVote, RecordLot,
@@ -13,25 +15,20 @@ use aegis_ledger::acts::{
 use aegis_ledger::{Act, AgentId, Status};
 use askama::Template;
 
+use super::agenda::{Agenda, NextStep, is_unopened};
 use super::form::{SigningButton, SigningForm, render};
-use super::note::{lot_text, mark_of, remarks_of};
-use super::room::{LiveCount, last_vote, running_vote};
+use super::note::{CallToVote, item_title, lack_of_notice, lot_text, mark_of};
+use super::room::{LiveCount, PAUSE, last_vote, running_vote};
 use super::{ReaderRights, address_of, own_attendance};
 use crate::api::{Api, ApiError, read};
 use crate::moment::Moment;
 use crate::page::HtmlPage;
 use crate::pages::live::Live;
-use crate::pages::outcome::{ProposalRow, is_approved};
+use crate::pages::outcome::ProposalRow;
 use crate::pages::signed_form::refusal;
 use crate::people::Names;
 use crate::request::BrowserRequest;
 use crate::shell::Shell;
-
-/// The number of votes whose run-offs and lots the page offers.
-const UNDECIDED_MAX: usize = 10;
-
-/// The ids and names of options.
-type Candidates = Vec<(String, String)>;
 
 #[derive(Template)]
 #[template(path = "meeting.html")]
@@ -43,17 +40,17 @@ struct MeetingPage {
     names: Names,
     /// The vote that was opened last.
     vote: Option<Proposal>,
-    /// The last votes that have decided nothing. A run-off or a lot can follow them.
-    undecided: Vec<Proposal>,
+    /// The votes in which a tie has left a seat empty.
+    tied: Vec<Proposal>,
+    /// Only the chair sees the quorum and the attendees.
+    quorum: Option<MeetingQuorum>,
+    attendees: Vec<AttendeeAnswer>,
+    call: CallToVote,
     /// The result of the last vote, once it has one.
     result: Vec<ProposalRow>,
     count: LiveCount,
     live: Live,
     refusal: Option<Text>,
-}
-
-fn is_unopened(item: &ItemAnswer) -> bool {
-    matches!(item.status.known(), Some(Status::Draft | Status::Review))
 }
 
 impl MeetingPage {
@@ -66,7 +63,7 @@ impl MeetingPage {
     }
 
     fn is_to_come(&self) -> bool {
-        !self.is(MeetingStatus::Over) && !self.is(MeetingStatus::CalledOff)
+        Agenda(&self.meeting).goes_on()
     }
 
     fn is_present(&self) -> bool {
@@ -139,101 +136,54 @@ impl MeetingPage {
         })
     }
 
-    /// Returns the amendment that keeps a motion from being opened.
-    fn amendment_before(&self, motion: &ItemAnswer) -> Option<&ItemAnswer> {
-        let amends =
-            |it: &&ItemAnswer| it.amends == Some(motion.proposal_id) && it.amendment.is_none();
-        let mut amendments = self.meeting.items.iter().filter(amends);
-        amendments
-            .clone()
-            .find(|it| is_approved(&it.status))
-            .or_else(|| amendments.find(|it| is_unopened(it)))
+    /// Returns the numbered items, without cancelled versions that were put again.
+    fn groups(&self) -> Vec<Vec<&ItemAnswer>> {
+        let agenda = Agenda(&self.meeting);
+        let mut groups = agenda.groups();
+        for group in &mut groups {
+            group.retain(|it| {
+                it.status != Status::Cancelled || agenda.newest(it).proposal_id == it.proposal_id
+            });
+        }
+        groups
     }
 
-    fn open(&self, item: &ItemAnswer) -> Option<SigningButton> {
-        let has_motion = item.amendment.is_some()
-            || self
-                .meeting
-                .items
-                .iter()
-                .all(|it| Some(it.proposal_id) != item.amends || is_unopened(it));
+    /// Returns the step that the reader can take.
+    fn next_step(&self, item: &ItemAnswer) -> NextStep {
+        match Agenda(&self.meeting).next_step(item, self.shell.level, self.quorum) {
+            step @ NextStep::MoveTo(_) if self.rights.takes_part => step,
+            step if self.has_floor() => step,
+            _ => NextStep::Nothing,
+        }
+    }
+
+    fn open(&self, item: &ItemAnswer) -> SigningButton {
         let open = OpenVote {
             meeting: self.meeting.meeting_id,
             proposal: *item.proposal_id,
         };
-        (has_motion && self.amendment_before(item).is_none())
-            .then(|| self.form(open).button(t!("meeting-open-vote")))
+        self.form(open).button(t!("meeting-open-vote"))
     }
 
-    fn is_last(&self, vote: &Proposal) -> bool {
-        self.vote
-            .as_ref()
-            .is_some_and(|last| last.proposal_id == vote.proposal_id)
+    /// Warns if a vote would block the meeting for longer than its last call.
+    fn delay(&self, item: &ItemAnswer) -> Option<Text> {
+        (item.shortest_s > self.meeting.rules.last_call_s.into()).then(|| {
+            t!(
+                "meeting-vote-blocks-room",
+                duration = duration(item.shortest_s)
+            )
+        })
     }
 
-    /// Whether a run-off or a lot still has to follow a vote.
-    fn has_business(&self, vote: &Proposal) -> bool {
-        self.needs_run_off(vote) || self.lot(vote).is_some() || self.recorded_lot(vote).is_some()
-    }
-
-    /// Returns the sentences below an item of the agenda.
-    fn remarks(&self, item: &ItemAnswer) -> Vec<Text> {
-        let vote = self
-            .undecided
+    fn tie_of(&self, item: &ItemAnswer) -> Option<&Proposal> {
+        self.tied
             .iter()
-            .find(|vote| vote.proposal_id == item.proposal_id);
-        let lot = item
-            .lot
-            .as_ref()
-            .zip(vote)
-            .map(|(lot, vote)| lot_text(lot, vote, &self.names));
-        remarks_of(&self.meeting, item)
-            .into_iter()
-            .chain(lot)
-            .collect()
+            .find(|it| it.proposal_id == item.proposal_id)
     }
 
-    fn needs_run_off(&self, vote: &Proposal) -> bool {
-        let has_one = self
-            .meeting
-            .items
-            .iter()
-            .any(|it| it.narrows == Some(vote.proposal_id) && it.status != Status::Cancelled);
-        self.has_floor() && !vote.state.run_off.is_empty() && !has_one
-    }
-
-    /// Returns the form for the lot after a vote, with the number of its winners and the tied options.
-    fn lot(&self, vote: &Proposal) -> Option<(SigningForm, usize, Candidates)> {
-        let outcome =
-            ElectionOutcome::of(vote).filter(|it| it.is_undecided() && self.has_floor())?;
-        self.meeting
-            .items
-            .iter()
-            .find(|it| it.proposal_id == vote.proposal_id && it.lot.is_none())?;
-        let lot = RecordLot {
-            meeting: self.meeting.meeting_id,
-            proposal: *vote.proposal_id,
-            winners: Vec::new(),
-        };
-        let labels = OptionLabels::of(vote);
-        let tied = vote
-            .state
-            .tied
-            .iter()
-            .map(|id| (id.to_string(), labels.name(id.as_str())));
-        Some((self.form(lot), outcome.tied_seats(), tied.collect()))
-    }
-
-    /// Returns the words for a lot that is new or not confirmed, and the button with which the reader can confirm it.
-    fn recorded_lot(&self, vote: &Proposal) -> Option<(Text, Option<SigningButton>)> {
-        let lot = self
-            .meeting
-            .items
-            .iter()
-            .find(|it| it.proposal_id == vote.proposal_id)?
-            .lot
-            .as_ref()
-            .filter(|lot| lot.witness.is_none() || self.is_last(vote))?;
+    /// Returns the words for a lot, and the button with which the reader can confirm it.
+    fn recorded_lot(&self, item: &ItemAnswer) -> Option<(Text, Option<SigningButton>)> {
+        let (lot, vote) = item.lot.as_ref().zip(self.tie_of(item))?;
         let may_confirm = lot.witness.is_none()
             && self.is(MeetingStatus::Running)
             && self.is_present()
@@ -248,6 +198,24 @@ impl MeetingPage {
             may_confirm.then(|| self.form(same).button(t!("meeting-i-saw-lot-drawn"))),
         ))
     }
+
+    fn can_accept_proxy(&self, own: &AttendeeAnswer) -> bool {
+        own.holder.is_none() && own.holds.len() < self.meeting.rules.proxies as usize
+    }
+
+    /// The chair's page has its own parts, and loads again when an item can open or no longer can.
+    fn follow_attendance(&mut self) {
+        let can_open = self
+            .meeting
+            .items
+            .iter()
+            .filter(|it| matches!(self.next_step(it), NextStep::Open))
+            .count();
+        (self.live.feed, self.live.pause) = (None, Some(2 * PAUSE));
+        if let Some(stage) = &mut self.live.stage {
+            stage.name += &format!(" {can_open}");
+        }
+    }
 }
 
 pub(super) async fn page(
@@ -260,8 +228,24 @@ pub(super) async fn page(
         own_attendance(api, &shell, &meeting).await?,
         last_vote(api, &meeting).await?,
     );
+    let rights = ReaderRights::of(&shell, &meeting);
+    let (mut quorum, mut attendees) = (None, Vec::new());
+    if rights.presides
+        && matches!(
+            meeting.status.known(),
+            Some(MeetingStatus::Gathering | MeetingStatus::Running)
+        )
+    {
+        let list = read(api, meetings::ATTENDANCE.of(meeting.meeting_id)).await?;
+        (quorum, attendees) = (list.quorum, list.attendees);
+    }
     let mut people = vec![&meeting.chair, &meeting.secretary];
-    people.extend(&meeting.deputy);
+    people.extend(
+        meeting
+            .deputy
+            .iter()
+            .chain(attendees.iter().map(|it| &it.agent_id)),
+    );
     people.extend(
         own.iter()
             .flat_map(|own| own.holder.iter().chain(&own.holds).chain(&own.offers)),
@@ -273,25 +257,25 @@ pub(super) async fn page(
             .filter_map(|item| item.lot.as_ref()?.witness.as_ref()),
     );
     let names = Names::read(api, people).await?;
+    attendees.sort_by_cached_key(|it| names.of(&it.agent_id).label().to_lowercase());
     let decided = vote
         .clone()
         .filter(|_| running_vote(&meeting).is_none() && meeting.status == MeetingStatus::Running);
-    let mut undecided = Vec::new();
-    let items = meeting
-        .items
-        .iter()
-        .rev()
-        .filter(|it| it.status == Status::NoConsensus);
-    for item in items.take(UNDECIDED_MAX) {
-        undecided.push(read(api, proposals::READ.of(item.proposal_id)).await?);
+    let mut tied = Vec::new();
+    for item in meeting.items.iter().filter(|it| it.has_tie) {
+        tied.push(read(api, proposals::READ.of(item.proposal_id)).await?);
     }
+    tied.retain(|vote| ElectionOutcome::of(vote).is_some_and(|it| it.is_undecided()));
     let count = LiveCount::of(&meeting);
-    let page = MeetingPage {
-        rights: ReaderRights::of(&shell, &meeting),
+    let mut page = MeetingPage {
         result: ProposalRow::read_all(api, Vec::from_iter(decided)).await?,
         live: count.live(&meeting).1,
+        call: CallToVote::new(&meeting, rights, own.as_ref()),
         refusal: refusal(request),
-        undecided,
+        rights,
+        tied,
+        quorum,
+        attendees,
         count,
         names,
         own,
@@ -299,5 +283,8 @@ pub(super) async fn page(
         meeting,
         shell,
     };
+    if quorum.is_some() {
+        page.follow_attendance();
+    }
     Ok(render(&page, &page.shell))
 }

@@ -1,4 +1,4 @@
-//! The live count of a meeting: the part of its page that all readers share, and the page for a projector.
+//! The live count of a meeting: the part of its page that all readers share.
 
 use std::time::Duration;
 
@@ -10,18 +10,11 @@ use askama::Template;
 use askama::filters::HtmlSafe;
 
 use crate::api::{Api, ApiError, read};
-use crate::moment::time_left_in_meeting;
+use crate::moment::{Moment, time_left_in_meeting};
 use crate::page::HtmlPage;
-use crate::pages::count::{CountView, VoteCount};
 use crate::pages::live::{Live, PageStage, PartsFeed};
-use crate::pages::outcome::ProposalRow;
-use crate::people::{Names, Person};
-use crate::scripts::Script;
-use crate::shell::Shell;
 
-const PAUSE: Duration = Duration::from_millis(500);
-/// The most names of missing voters that a projector shows.
-const MISSING_SHOWN: usize = 40;
+pub(super) const PAUSE: Duration = Duration::from_millis(500);
 
 /// The number of those who are present or have voted, and the time that is left.
 #[derive(Template)]
@@ -57,6 +50,11 @@ impl LiveCount {
                 present = vote.voted + u64::from(vote.awaited)
             ),
             left: Some(match vote.is_open {
+                true if let Some(end) =
+                    vote.earliest_end.filter(|_| vote.last_call_ends.is_none()) =>
+                {
+                    t!("meeting-open-at-least-until", time = Moment::from(end))
+                }
                 true => time_left_in_meeting(vote.last_call_ends),
                 false => t!("meeting-voting-ended-ballots"),
             }),
@@ -78,6 +76,7 @@ impl LiveCount {
                 it.round,
                 it.is_decided,
                 it.last_call_ends.is_some(),
+                it.earliest_end.is_some(),
             )
         });
         let items = Vec::from_iter(meeting.items.iter().map(|it| {
@@ -147,95 +146,4 @@ pub(super) async fn last_vote(
             .map(Some),
         None => Ok(None),
     }
-}
-
-#[derive(Template)]
-#[template(path = "meeting-projector.html")]
-struct ProjectorPage {
-    shell: Shell,
-    meeting: MeetingAnswer,
-    /// The title of the vote that has no result yet.
-    item: Option<String>,
-    result: Vec<ProposalRow>,
-    /// The count of that result, if it is one of an election.
-    figures: Option<CountView>,
-    lot: Option<Text>,
-    count: LiveCount,
-    missing: Vec<Person>,
-    /// The number of further missing voters.
-    unnamed: usize,
-    live: Live,
-}
-
-pub(super) async fn projector(
-    api: &dyn Api,
-    shell: Shell,
-    meeting: MeetingAnswer,
-) -> Result<HtmlPage, ApiError> {
-    let (vote, is_running) = (
-        last_vote(api, &meeting).await?,
-        running_vote(&meeting).is_some(),
-    );
-    let mut missing = Vec::new();
-    if running_vote(&meeting).is_some_and(|vote| vote.is_open) {
-        missing = read(api, meetings::ATTENDANCE.of(meeting.meeting_id))
-            .await?
-            .attendees;
-        missing.retain(|attendee| attendee.is_present && !attendee.has_voted);
-    }
-    let unnamed = missing.len().saturating_sub(MISSING_SHOWN);
-    let missing: Vec<_> = missing
-        .into_iter()
-        .take(MISSING_SHOWN)
-        .map(|attendee| attendee.agent_id)
-        .collect();
-    let decided = vote
-        .as_ref()
-        .filter(|it| !is_running && !it.options().is_empty());
-    let item = meeting
-        .items
-        .iter()
-        .find(|item| Some(item.proposal_id) == decided.map(|it| it.proposal_id));
-    let lot = item.and_then(|item| item.lot.as_ref());
-    let recorders = lot
-        .iter()
-        .flat_map(|lot| lot.witness.iter().chain([&lot.chair]));
-    let names = Names::read(api, Vec::from_iter(missing.iter().chain(recorders))).await?;
-    let mut figures = None;
-    if let Some(vote) = decided
-        && let Some(count) = VoteCount::read(api, vote).await?
-    {
-        figures = Some(CountView::read(api, vote, &count).await?);
-    }
-    let page = ProjectorPage {
-        figures,
-        lot: lot
-            .zip(decided)
-            .map(|(lot, vote)| super::note::lot_text(lot, vote, &names)),
-        item: vote
-            .as_ref()
-            .filter(|_| is_running)
-            .map(|vote| vote.title.clone()),
-        result: ProposalRow::read_all(api, Vec::from_iter(vote.filter(|_| !is_running))).await?,
-        count: LiveCount::of(&meeting),
-        missing: missing.iter().map(|id| names.of(id)).collect(),
-        unnamed,
-        live: Live {
-            pause: matches!(
-                meeting.status.known(),
-                Some(MeetingStatus::Called | MeetingStatus::Gathering | MeetingStatus::Running)
-            )
-            .then_some(2 * PAUSE),
-            ..Live::default()
-        },
-        meeting,
-        shell,
-    };
-    Ok(HtmlPage::render(
-        page.shell.language,
-        200,
-        &page,
-        Script::Reading,
-        None,
-    ))
 }

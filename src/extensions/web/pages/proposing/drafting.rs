@@ -6,7 +6,7 @@ use aegis_answers::proposals::{CURRENCY_CHARS_MAX, ProposalDraft, parse_share, r
 use aegis_crypto::Digest;
 use aegis_explain::sums::{TypedSum, split_sum};
 use aegis_explain::time::parse_seconds;
-use aegis_language::{Text, t};
+use aegis_language::{Language, Text, t};
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_ledger::{AnswerVisibility, Majority, REPEATS_MAX, TieRule};
 use jiff::Timestamp;
@@ -24,9 +24,11 @@ const SECRET_METHODS: [&str; 4] = ["simple_majority", "super_majority", "plurali
 pub(super) fn draft(
     fields: &ProposalFields,
     now: Timestamp,
+    language: Language,
 ) -> Result<ProposalDraft, Vec<FieldError>> {
     let mut drafter = Drafter {
         fields,
+        language,
         draft: ProposalDraft::default(),
         errors: Vec::new(),
     };
@@ -56,6 +58,7 @@ fn days(typed: &str) -> Option<u64> {
 
 struct Drafter<'f> {
     fields: &'f ProposalFields,
+    language: Language,
     draft: ProposalDraft,
     errors: Vec<FieldError>,
 }
@@ -157,7 +160,8 @@ impl<'f> Drafter<'f> {
             sums.extend(cost.map(|cost| (number, cost)));
         }
         if has_none {
-            self.draft.add_none_of_these();
+            self.draft
+                .add_none_of_these(&t!("ballot-none-label").in_language(self.language));
         }
         if kind == "budget"
             && let Some(currency) = self.budget(&sums)
@@ -477,7 +481,8 @@ mod tests {
     fn drafted(form: &str) -> Result<Value, Vec<FieldError>> {
         let berlin = TimeZone::posix("CET-1CEST,M3.5.0,M10.5.0/3").unwrap();
         let now = "2027-01-01T00:00:00Z".parse().unwrap();
-        let document = draft(&ProposalFields::parse(form, berlin), now)?.into_document();
+        let document =
+            draft(&ProposalFields::parse(form, berlin), now, Language::ENGLISH)?.into_document();
         let read = Document::read(&document.to_string()).unwrap();
         ProposalSettings::read(read.settings.as_deref(), Level::LATEST).unwrap();
         Ok(document)
