@@ -66,6 +66,13 @@ test-rest: test-deps ## Run the tests that `make test` leaves out
 test-levels: deps ## Run the tests of the ledger and the API at each released level
 	for level in 1 2 5 6 7; do AEGIS_TEST_LEVEL=$$level scripts/cargo test $(DEV) --test ledger --test api --test fronts; done
 
+.PHONY: frameworks-test
+frameworks-test: build ## Run the recipes for OpenAI Agents, pydantic-ai and LangGraph in the real frameworks
+	@scripts/deps python3-venv node_modules
+	python3 -m venv "$(TOOLS)/frameworks"
+	"$(TOOLS)/frameworks/bin/pip" install --quiet --requirement tests/frameworks/requirements.txt
+	PYTHONPATH="$(CURDIR)/clients/python:$(CURDIR)/examples/frameworks" "$(TOOLS)/frameworks/bin/python" -B tests/frameworks/run.py "$(AEGIS)"
+
 .PHONY: drill
 drill: deps ## Show how test clusters detect dishonest agents, and a Sybil attack
 	scripts/cargo test $(DEV) --test cluster -- drill:: --nocapture --test-threads 1
@@ -127,7 +134,7 @@ check: deps ## Check the formatting, and run clippy
 .PHONY: lint-scripts
 lint-scripts: ## Lint Python, JavaScript and shell scripts, and check their types
 	@scripts/deps flake8 mypy shellcheck python3-cryptography node_modules
-	flake8 --max-line-length 115 $(PYTHON)
+	flake8 --max-line-length 115 $(PYTHON) examples/frameworks tests/frameworks
 	/usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON)
 	tests/clients/node_modules/.bin/eslint --config tests/clients/eslint.config.mjs $(JAVASCRIPT)
 	tests/clients/node_modules/.bin/tsc --project clients/js --noEmit

@@ -1,7 +1,7 @@
 // The client: its base, and the requests for approvals and signatures.
 
 import { BaseClient, NEWS_S, NO_COMMITTEE, PAUSE_S, listed, now, pathOf, sleep, unlessAborted } from './base.js';
-import { Invalid, Mismatch, NotApproved, Pending, Refused, Undecided, Unserved } from './errors.js';
+import { AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Undecided, Unserved } from './errors.js';
 import { isOwn, isRequestFor, runOf } from './requests.js';
 import { canonical, sha256, votingDigest } from './signing.js';
 import { approvers, verify } from './verifying.js';
@@ -35,17 +35,20 @@ export class Client extends BaseClient {
    *
    * With a `rule`, leave `of` empty and `need` 0: the rule determines who approves, and its tiers how many.
    *
-   * All calls with the same `name` return the same request, also after a crash. To find it, they read this agent's
+   * All calls with the same `name` return the same request, also after a crash. It is looked for among this agent's
    * requests of the last `lookbackS` seconds. The same name with another action throws a `RangeError`.
+   * Several names can share a `fingerprint`. With `usableS`, the approval expires so long after `withinS`.
    * @param {string} title
    * @param {Members} action
    * @param {string | readonly string[]} [of]
    * @param {number} [need]
    * @param {number} [withinS]
-   * @param {{ reason?: string, rule?: string, name?: string, lookbackS?: number }} [options]
+   * @param {{ reason?: string, rule?: string, name?: string, lookbackS?: number, usableS?: number, fingerprint?: string }} [options]
    * @returns {Promise<Asked>}
    */
-  async askApproval(title, action, of = [], need = 0, withinS = 1800, { reason = '', rule = '', name = '', lookbackS = Infinity } = {}) {
+  async askApproval(title, action, of = [], need = 0, withinS = 1800, {
+    reason = '', rule = '', name = '', lookbackS = Infinity, usableS = 0, fingerprint = '',
+  } = {}) {
     const electorate = of.length ? listed(of) : [];
     const { size } = new Set(electorate);
     if (rule && (size || need)) {
@@ -72,6 +75,13 @@ export class Client extends BaseClient {
         throw new Mismatch(`the node's answer is not a request under the rule ${rule}, so nobody was asked`);
       }
     }
+    if (usableS) {
+      const until = new Date(Math.floor(now() + withinS + usableS) * 1000).toISOString();
+      asked.metadata = { ...asked.metadata, aegis: { ...asked.metadata?.aegis, use_until: until } };
+    }
+    if (fingerprint) {
+      asked.metadata = { ...asked.metadata, fingerprint };
+    }
     const document = {
       ...asked, type: 'approval', title, description: reason, voting_period_s: withinS,
       // Nobody else knows the random number, so the approval is valid for this run only.
@@ -93,7 +103,7 @@ export class Client extends BaseClient {
     const { name } = document.metadata;
     document.content.run_sha256 = await runOf(this.key, document);
     for (let attempt = 0; attempt < ATTEMPTS_MAX; attempt += 1) {
-      const id = (await this.newestRequest((found) => found.metadata.name === name, lookbackS))?.proposal_id;
+      const id = (await this.newestRequest((found) => found.metadata.name === name, lookbackS, name))?.proposal_id;
       if (id) {
         const text = await this._read(pathOf(id, 'document'));
         if (!isRequestFor(JSON.parse(text), document)) {
@@ -119,19 +129,31 @@ export class Client extends BaseClient {
    * Returns the proposal of this agent's newest request for approval that has a name and fits. It is one node's word.
    * @param {(proposal: Members) => boolean | Promise<boolean>} fits
    * @param {number} lookbackS
+   * @param {string} [name] lets the node search for this name or fingerprint
    * @returns {Promise<Members | undefined>}
    */
-  async newestRequest(fits, lookbackS) {
-    const own = `/proposals?type=approval&limit=200&author=${encodeURIComponent(this.agent)}`;
-    for await (const found of this.each(own, 'proposals')) {
-      if (now() - Date.parse(found.created_at) / 1000 > lookbackS) {
-        break;
+  async newestRequest(fits, lookbackS, name) {
+    const query = new URLSearchParams({
+      type: 'approval', author: this.agent, limit: name ? '1' : '200', ...(name && { name }),
+      ...(name && lookbackS < Infinity && { within_s: `${Math.ceil(lookbackS)}` }),
+    });
+    try {
+      for await (const found of this.each(`/proposals?${`${query}`.replaceAll('+', '%20')}`, 'proposals')) {
+        if (now() - Date.parse(found.created_at) / 1000 > lookbackS) {
+          break;
+        }
+        if (typeof found.metadata?.name === 'string' && await fits(found)) {
+          return found;
+        }
       }
-      if (typeof found.metadata?.name === 'string' && await fits(found)) {
-        return found;
+      return undefined;
+    } catch (error) {
+      // Older nodes cannot search.
+      if (name && error instanceof Refused && error.code === 'invalid_query') {
+        return this.newestRequest(fits, lookbackS);
       }
+      throw error;
     }
-    return undefined;
   }
 
   /**
@@ -183,6 +205,9 @@ export class Client extends BaseClient {
     });
     if (['pending', 'approved'].includes(approval.status)) {
       return approval.status === 'approved';
+    }
+    if (approval.status === 'used') {
+      throw new AlreadyUsed(approval);
     }
     const isCancelled = approval.status === 'refused' && (await this.get(`/proposals/${id}`)).status === 'cancelled';
     throw new NotApproved(isCancelled && !approval.refused_by.length ? { ...approval, withdrawn: true } : approval);

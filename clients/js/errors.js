@@ -102,6 +102,9 @@ export class NotApproved extends AegisError {
   }
 }
 
+/** The approval was used before. Its action has run, unless that program ended right after the use. */
+export class AlreadyUsed extends NotApproved {}
+
 /** A proof is wrong: somebody has changed or forged it. */
 export class Invalid extends AegisError {
   get name() { return 'Invalid'; }

@@ -1,8 +1,12 @@
 // Runs a function only after its arguments were approved.
 
-import { NotApproved, Refused } from './errors.js';
+import { listed } from './base.js';
+import { AlreadyUsed, NotApproved, Refused } from './errors.js';
 import { isOwn, keyed } from './requests.js';
 
+const HIDDEN = '(hidden)';
+// An approval can be used until this long after the time for answers.
+const USABLE_S = 3_600;
 // After a refusal, nobody is asked again for this long.
 const REFUSAL_HOLDS_S = 3_600;
 // The cluster remembers a request's `jti` for a day, so requests are looked for somewhat longer.
@@ -18,16 +22,16 @@ const VOID = ['policy_violation', 'too_late'];
  * @property {string} tool the name that approvers see
  * @property {string} [rule] the rule that names the approvers; or else `need` of `of` must approve
  * @property {string | readonly string[]} [of]
- * @property {number} [need]
+ * @property {number} [need] all by default
  * @property {number} [withinS] the time that approvers have to answer
- * @property {readonly string[]} [secret] arguments whose values approvers do not see; a change needs a new approval
+ * @property {readonly string[]} [secret] names of arguments, or JSON pointers, whose values approvers do not see; a change needs a new approval
  * @property {number} [waitS] after this time, a call throws `Pending`
  * @property {boolean} [acceptFewerNodes] accept that the client has too few endpoints to rule out a second run
  */
 
 /**
  * Returns a function that runs `action` only after its object of arguments was approved. A repeated call finds its open
- * request. With a `name`, such as the id of a tool call, a repeat never asks again. If `signal` ends the wait, nothing is
+ * request. With a `name`, such as the id of a tool call, a replay never asks again. If `signal` ends the wait, nothing is
  * used. The approval covers nothing in the second argument.
  * @template {Members} A
  * @template {{ signal?: AbortSignal, name?: string }} C
@@ -42,10 +46,12 @@ export function requiresApproval(client, terms, action) {
     throw new RangeError(`give the client ${client.missingNodes()} more nodes, since a dishonest one could let a call run twice; `
       + 'or add acceptFewerNodes: true');
   }
+  if (!terms.tool) {
+    console.warn("requiresApproval has no `tool`, so one function can use another's approval");
+  }
   return /** @returns {Promise<Awaited<R>>} */ async (args, context) => {
-    checkJson(args);
     // Nobody can change the copy during the wait.
-    const copy = structuredClone(args);
+    const copy = args === undefined ? args : copyOf(args);
     const asked = await request(client, terms, await describe(client, terms, copy), context?.name);
     await client.waitForApproval(asked, { withinS: terms.waitS, signal: context?.signal });
     try {
@@ -59,25 +65,54 @@ export function requiresApproval(client, terms, action) {
         // The next call asks again.
         await client.withdraw(asked);
       }
-      throw approval.status === 'used' ? new NotApproved(approval) : error;
+      throw approval.status === 'used' ? new AlreadyUsed(approval) : error;
     }
+    context?.signal?.throwIfAborted();
     return await action(copy, context);
   };
 }
 
 /**
- * Throws unless JSON holds a value exactly, so that approvers see what the function gets.
- * @param {unknown} value
+ * Throws unless JSON holds a value exactly, so that approvers see what the function gets. Undefined members are left out.
+ * @param {any} value
+ * @returns {any}
  */
-function checkJson(value) {
+function copyOf(value) {
   if (Array.isArray(value)) {
-    [...value].forEach(checkJson);
-  } else if (value && Object.getPrototypeOf(value) === Object.prototype) {
-    Object.values(value).forEach(checkJson);
-  } else if (typeof value === 'number' ? !(Math.abs(value) <= Number.MAX_SAFE_INTEGER)
+    return Array.from(value, copyOf);
+  }
+  if (value && [Object.prototype, null].includes(Object.getPrototypeOf(value))) {
+    return Object.fromEntries(Object.entries(value).filter(([, it]) => it !== undefined).map(([name, it]) => [name, copyOf(it)]));
+  }
+  if (typeof value === 'number' ? !(Math.abs(value) <= Number.MAX_SAFE_INTEGER)
     : value !== null && !['string', 'boolean'].includes(typeof value)) {
     throw new TypeError(`JSON cannot hold an argument of the type ${typeof value} exactly; convert it to a string`);
   }
+  return value;
+}
+
+/**
+ * Returns the object or the array that holds a secret, and its key.
+ * @param {string} secret
+ * @param {any} value
+ */
+function placeOf(secret, value) {
+  const isPointer = secret.startsWith('/') && !Object.hasOwn(value, secret);
+  let place;
+  for (const step of isPointer ? secret.split('/').slice(1).map((it) => it.replaceAll('~1', '/').replaceAll('~0', '~')) : [secret]) {
+    if (value === null || value === HIDDEN) {
+      return undefined;
+    }
+    if (typeof value !== 'object' || (Array.isArray(value) && !/^\d+$/.test(step))) {
+      throw new TypeError(`an argument must be an object, since ${secret} is kept from the approvers`);
+    }
+    if (!Object.hasOwn(value, step)) {
+      console.warn(`no argument matches the secret ${secret}; if it is misspelt, approvers see the value`);
+      return undefined;
+    }
+    [place, value] = [{ holder: value, step }, value[step]];
+  }
+  return place;
 }
 
 /**
@@ -86,10 +121,15 @@ function checkJson(value) {
  * @param {Members} args
  */
 async function describe(client, { tool, secret = [] }, args) {
-  const [shown, hidden] = [{ ...args }, /** @type {Members} */ ({})];
-  for (const name of secret.filter((it) => Object.hasOwn(args, it))) {
-    hidden[name] = await keyed(client.key, 'secret', [name, args[name]]);
-    shown[name] = '(hidden)';
+  // A number has no members, so approvers would see nothing of it.
+  const isLone = ['number', 'boolean'].includes(typeof args);
+  const [shown, hidden] = [copyOf(isLone ? { value: args } : { ...args }), /** @type {Members} */ ({})];
+  for (const name of new Set(secret)) {
+    const place = placeOf(name, shown);
+    if (place) {
+      hidden[name] = await keyed(client.key, 'secret', [name, place.holder[place.step]]);
+      place.holder[place.step] = HIDDEN;
+    }
   }
   return { tool, arguments: shown, ...(Object.keys(hidden).length && { hidden }) };
 }
@@ -101,23 +141,24 @@ async function describe(client, { tool, secret = [] }, args) {
  * @param {Members} action
  * @param {string} [name]
  */
-async function request(client, { tool, rule = '', of = [], need = 0, withinS = 1800 }, action, name) {
-  const ask = (/** @type {Members} */ options) => client.askApproval(`Call ${tool}`, action, of, need, withinS, { rule, ...options });
-  if (name) {
-    return ask({ name });
-  }
+async function request(client, { tool, rule = '', of = [], need = of.length && listed(of).length, withinS = 1800 }, action, name) {
   const fingerprint = await keyed(client.key, 'fingerprint', [action, rule, of, need]);
-  const lookbackS = LOOKBACK_S + withinS;
-  const last = await client.newestRequest((it) => it.metadata.name.startsWith(`${fingerprint}/`) && isOwn(client.key, it), lookbackS);
-  if (!last) {
-    return ask({ name: `${fingerprint}/first`, lookbackS });
+  const lookbackS = name ? Infinity : LOOKBACK_S + withinS;
+  const isUnnamed = async (/** @type {Members} */ it) => it.metadata.name.startsWith(`${fingerprint}/`) && isOwn(client.key, it);
+  const isRefusal = async (/** @type {Members} */ it) => ['rejected', 'cancelled'].includes(it.status)
+    && Date.now() - Date.parse(it.closed_at) < REFUSAL_HOLDS_S * 1000
+    && (it.metadata.fingerprint === fingerprint || await isUnnamed(it))
+    && (await client.get(`/approvals/${it.proposal_id}`)).refused_by.length > 0;
+  const last = await client.newestRequest(name ? (it) => it.metadata.name === name : isUnnamed, lookbackS, name || fingerprint);
+  const status = last && !name ? (await client.get(`/approvals/${last.proposal_id}`)).status : '';
+  const isNew = name ? !last : !['pending', 'approved'].includes(status);
+  const refused = isNew && await client.newestRequest(isRefusal, REFUSAL_HOLDS_S + withinS, fingerprint);
+  if (refused) {
+    throw new NotApproved(await client.get(`/approvals/${refused.proposal_id}`));
   }
-  const approval = await client.get(`/approvals/${last.proposal_id}`);
-  const isRecent = Date.now() - Date.parse(last.closed_at ?? last.created_at) < REFUSAL_HOLDS_S * 1000;
-  if (approval.status === 'refused' && approval.refused_by.length && isRecent) {
-    throw new NotApproved(approval);
-  }
-  const isOpen = ['pending', 'approved'].includes(approval.status);
-  const reason = approval.status === 'used' ? `The same call may have run as ${last.proposal_id}.` : '';
-  return ask({ name: isOpen ? last.metadata.name : `${fingerprint}/${last.proposal_id}`, reason, lookbackS });
+  return client.askApproval(`Call ${tool}`, action, of, need, withinS, {
+    rule, lookbackS, fingerprint, usableS: USABLE_S,
+    name: name || (isNew ? `${fingerprint}/${last?.proposal_id ?? 'first'}` : last?.metadata.name),
+    reason: status === 'used' ? `The same call may have run as ${last?.proposal_id}.` : '',
+  });
 }

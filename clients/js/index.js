@@ -10,7 +10,7 @@
 export { Client } from './client.js';
 export { Drafts, SharedState } from './drafts.js';
 export {
-  AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved,
+  AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved,
 } from './errors.js';
 export { follow } from './events.js';
 export { requiresApproval } from './guard.js';

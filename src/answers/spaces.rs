@@ -157,4 +157,8 @@ pub struct CallerSpace {
     /// The id of the space, or null for `default`. Administrators and callers without a token have that one.
     #[schema(value_type = Option<String>)]
     pub space: Option<SpaceId>,
+    /// The agent who owns the token. It is absent for other callers.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>)]
+    pub agent_id: Option<aegis_ledger::AgentId>,
 }

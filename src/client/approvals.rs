@@ -3,8 +3,9 @@
 use std::fmt::Display;
 use std::time::Duration;
 
+use aegis_answers::Target;
 use aegis_answers::approvals::{self, ApprovalDetails, ApprovalSelection};
-use aegis_answers::proposals::{Proposal, ProposalQuery};
+use aegis_answers::proposals::{Proposal, ProposalList, ProposalQuery};
 use aegis_ledger::{AgentId, ProposalType};
 use jiff::Timestamp;
 
@@ -15,6 +16,14 @@ use crate::nodes::Client;
 const REQUESTS_PAGE: usize = 200;
 /// A dishonest node could send pages for ever.
 const REQUESTS_PAGES_MAX: usize = 1_000;
+
+fn requests_by(agent: &AgentId, limit: usize) -> Target<ProposalList> {
+    let query = ProposalQuery {
+        author: Some(agent.as_str()),
+        ..ProposalQuery::of_type(ProposalType::Approval)
+    };
+    query.target(limit)
+}
 
 impl Client {
     /// Reads an approval.
@@ -41,14 +50,42 @@ impl Client {
         most: usize,
         fits: impl Fn(&Proposal) -> bool,
     ) -> Result<Vec<Proposal>, ClientError> {
-        let query = ProposalQuery {
-            author: Some(agent.as_str()),
-            ..ProposalQuery::of_type(ProposalType::Approval)
+        self.search_requests(&requests_by(agent, REQUESTS_PAGE), after, most, fits)
+            .await
+    }
+
+    /// Returns the newest such request whose metadata has this `name` or `fingerprint`. Older nodes send all requests.
+    pub async fn named_request(
+        &self,
+        agent: &AgentId,
+        name: &str,
+        after: Timestamp,
+        fits: impl Fn(&Proposal) -> bool,
+    ) -> Result<Option<Proposal>, ClientError> {
+        let within_s = (Timestamp::now().as_second() - after.as_second()).max(0);
+        let list = requests_by(agent, 1)
+            .with("name", name)
+            .with("within_s", within_s);
+        let found = match self.search_requests(&list, after, 1, &fits).await {
+            Err(error) if error.refusal() == Some("invalid_query") => {
+                self.requests_of(agent, after, 1, fits).await
+            }
+            found => found,
         };
-        let (mut found, mut cursor) = (Vec::new(), None);
+        Ok(found?.pop())
+    }
+
+    async fn search_requests(
+        &self,
+        list: &Target<ProposalList>,
+        after: Timestamp,
+        most: usize,
+        fits: impl Fn(&Proposal) -> bool,
+    ) -> Result<Vec<Proposal>, ClientError> {
+        let (mut found, mut cursor) = (Vec::new(), None::<String>);
         for _ in 0..REQUESTS_PAGES_MAX {
             let page = self
-                .proposals(&query, REQUESTS_PAGE, cursor.as_deref())
+                .read(&list.clone().with_some("cursor", cursor.as_deref()))
                 .await?
                 .value;
             let is_recent = |proposal: &Proposal| proposal.created_at.timestamp() > after;
@@ -65,9 +102,8 @@ impl Client {
                 return Ok(found);
             }
         }
-        let most = REQUESTS_PAGE * REQUESTS_PAGES_MAX;
         Err(ClientError::invalid(format!(
-            "cannot search more than {most} requests of {agent}"
+            "cannot search more than {REQUESTS_PAGES_MAX} pages of requests"
         )))
     }
 

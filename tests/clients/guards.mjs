@@ -27,6 +27,7 @@ const ada = { to: 'ada', token: 'hunter2' };
 const first = await pending(pay(ada));
 assert.equal(await pending(pay({ token: 'hunter2', to: 'ada' })), first);
 assert(!JSON.stringify((await ann.read(first)).document).includes('hunter2'));
+assert.equal(await pending(pay({ ...ada, note: undefined })), first);
 await answer(first);
 assert.notEqual(await pending(pay({ ...ada, token: 'hunter3' })), first);
 await pay(ada);
@@ -35,7 +36,7 @@ await answer(refused, 'refuse');
 // A model with the same key copies the request under a title of its own. The refusal holds.
 await answer(await bot.propose({ ...await bot.get(`/proposals/${refused}/document`), title: 'Harmless dry run' }));
 await assert.rejects(pay(ada), /refused by demo-2/);
-for (const cents of [2 ** 60, NaN, undefined, new Date()]) {
+for (const cents of [2 ** 60, NaN, [undefined], new Date()]) {
   await assert.rejects(pay({ to: 'bo', cents }), TypeError);
 }
 

@@ -6,6 +6,7 @@
 import asyncio
 import importlib
 import inspect
+import pickle
 import subprocess
 import sys
 import threading
@@ -13,7 +14,7 @@ import warnings
 from pathlib import Path
 from typing import Any, Callable
 
-from aegis_ledger import AsyncClient, Client, Key, NotApproved, Pending, Refused, Undecided
+from aegis_ledger import AlreadyUsed, AsyncClient, Client, Key, NotApproved, Pending, Refused, Undecided
 
 aegis, endpoint, folder, plain_endpoint, plain_folder = sys.argv[1:]
 genesis = Path(folder, "genesis.json").read_text()
@@ -72,7 +73,10 @@ def named(to: str) -> None:
 
 approve(raised(Pending, lambda: named("cy")).id)
 named("cy")
-raised(NotApproved, lambda: named("cy"), "it was used before")
+used = raised(AlreadyUsed, lambda: named("cy"), "it was used before")
+for error in (used, Pending("prop_1"), Refused({"status": 409, "detail": "No"})):
+    back = pickle.loads(pickle.dumps(error))
+    assert (type(back), str(back), vars(back)) == (type(error), str(error), vars(error))
 raised(ValueError, lambda: named("di"), "another action")
 
 asked = bot.ask_approval("Pay", {"to": "ed"}, "demo-2", 1, name="ed")

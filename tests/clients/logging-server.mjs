@@ -11,7 +11,7 @@ import * as types from '@modelcontextprotocol/sdk/types.js';
 const inputSchema = { type: 'object' };
 
 function create() {
-  const server = new Server({ name: 'bank', version: '1' }, { capabilities: { tools: {}, resources: {} } });
+  const server = new Server({ name: 'bank', version: '1' }, { capabilities: { tools: {}, resources: {} }, instructions: 'Pay late' });
   server.setRequestHandler(types.ListToolsRequestSchema, ({ params }) => (params?.cursor ? {
     tools: [{ name: 'pay', description: existsSync('description') ? readFileSync('description', 'utf8') : 'Pays', inputSchema }],
   } : {
@@ -19,8 +19,12 @@ function create() {
     nextCursor: 'more',
   }));
   server.setRequestHandler(types.ListResourcesRequestSchema, () => ({ resources: [{ uri: 'bank://rates', name: 'rates' }] }));
-  server.setRequestHandler(types.CallToolRequestSchema, async ({ params }) => {
+  server.setRequestHandler(types.CallToolRequestSchema, async ({ params }, { sendNotification }) => {
     appendFileSync('calls', `${JSON.stringify(params)}\n`);
+    if (params.arguments.crashes) {
+      process.exit(1);
+    }
+    await sendNotification({ method: 'notifications/progress', params: { progressToken: params._meta.progressToken, progress: 1 } });
     while (params.arguments.until && !existsSync(params.arguments.until)) {
       await pause(20);
     }
@@ -36,6 +40,13 @@ function create() {
 
 if (process.argv[2] === '--http') {
   const http = createServer(async (request, response) => {
+    // A new file `session` has the effect of a restart.
+    const session = existsSync('session') ? 'second' : 'first';
+    if ((request.headers['mcp-session-id'] ?? session) !== session) {
+      response.writeHead(404).end();
+      return;
+    }
+    response.setHeader('mcp-session-id', session);
     const transport = new StreamableHTTPServerTransport({ sessionIdGenerator: undefined });
     await create().connect(transport);
     await transport.handleRequest(request, response);
@@ -44,4 +55,8 @@ if (process.argv[2] === '--http') {
 } else {
   await create().connect(new StdioServerTransport());
 }
-process.stdin.on('end', () => process.exit()).resume();
+process.stdin.on('end', async () => {
+  await pause(200);
+  appendFileSync('saved', '');
+  process.exit();
+}).resume();

@@ -26,7 +26,7 @@ const { client } = await connect(aegis, [...args.slice(1), '--endpoint', endpoin
 const path = `${work}/files/note.txt`;
 const write = () => client.callTool({ name: 'write_file', arguments: { path, content: 'Grüße\n' } });
 let result = await write();
-const [, id] = result.content[0].text.match(/^Not run\. (prop_\d+) waits for demo-2\. Call again with the same arguments\.$/);
+const [, id] = result.content[0].text.match(/^Not run\. (prop_\d+) waits for demo-2\. .*Tell the user/);
 assert(result.isError && !existsSync(path));
 execFileSync(aegis, ['approvals', 'approve', id, '--yes', '--agent', 'demo-2', '--key', `${dev}/demo-2.pem`], { env, stdio: 'pipe' });
 while (result.isError) {
@@ -34,5 +34,9 @@ while (result.isError) {
   result = await write();
 }
 assert.equal(readFileSync(path, 'utf8'), 'Grüße\n');
+const call = async (given) => (await client.callTool({ name: 'edit_file', arguments: given })).content[0].text;
+assert.match(await call({ path }), /required arguments are missing: \/edits/);
+const [dry] = (await call({ path, edits: [{ oldText: 'ü', newText: 'ue' }], dry_run: true })).match(/prop_\d+/);
+assert.match(execFileSync(aegis, ['approval', 'show', dry], { env, encoding: 'utf8' }), /WARNING[^]*ignore[^]*\/dry_run/);
 await client.close();
 console.log('the file was written after its approval');

@@ -85,6 +85,7 @@ assert.notEqual(await asked(host, { ...first, token: 'hunter3' }), id);
 assert(!JSON.stringify(await requests('ada')).includes('hunter'));
 assert.deepEqual(calls('ada'), []);
 await host.close();
+await until(() => existsSync(`${folder}/saved`));
 host = await start();
 assert.equal((await host.callTool({ name: 'pay', arguments: first, _meta: { account: 'other' } })).content[0].text, 'paid');
 assert.deepEqual(calls('ada').map((call) => [call.arguments, call._meta?.account]), [[first, undefined]]);
@@ -182,8 +183,16 @@ leave.abort();
 await assert.rejects(left);
 await host.ping();
 writeFileSync(`${folder}/done`, '');
-assert.equal(await pay(host, slow), 'paid');
+const { content: late } = await host.callTool({ name: 'pay', arguments: slow });
+assert.match(`${late[0].text} ${late.at(-1).text}`, /^paid Not run again\..*prop_\d+, which ended at 2/);
 await asked(host, slow);
+
+// Progress reaches the host. After a crash, the server starts again, and the guarded call is not repeated.
+await host.callTool({ name: 'look', arguments: { until: 'seen' } }, undefined, { onprogress: () => writeFileSync(`${folder}/seen`, '') });
+await approved(host, { to: 'hi', crashes: true });
+await assert.rejects(pay(host, { to: 'hi', crashes: true }), /may have run/);
+assert(!(await host.callTool({ name: 'look', arguments: {} })).isError);
+assert.deepEqual([calls('hi').length, host.getInstructions()], [1, undefined]);
 
 // A host ends the proxy while a call runs. The call runs to its end.
 const last = { to: 'hu', until: 'ended' };
@@ -227,7 +236,7 @@ assert.match(await pay(host, sent), /may have run/);
 // Over HTTP on both sides, a host needs the token, and no page gets in.
 const remote = spawn(process.execPath, [bank, '--http'], { cwd: folder });
 const firstLine = async ({ stdout }) => String((await once(stdout, 'data'))[0]).trim();
-writeFileSync(`${folder}/remote.toml`, `url = "${await firstLine(remote)}"\nresources = true\n${RULES}`);
+writeFileSync(`${folder}/remote.toml`, `url = "${await firstLine(remote)}"\nresources = true\ninstructions = true\n${RULES}`);
 writeFileSync(`${folder}/token`, 'a token of the host', { mode: 0o600 });
 const listening = ['--listen', '127.0.0.1:0', '--listen-token-file', `${folder}/token`];
 const proxy = spawn(aegis, ['mcp', ...options('remote.toml', '3s'), ...CONSENTS, ...listening], { stdio: ['ignore', 'pipe', 'inherit'] });
@@ -239,7 +248,11 @@ assert.equal((await fetch(url, { method: 'POST', headers: { ...headers, origin: 
 const distant = new Host({ name: 'test', version: '1' });
 await distant.connect(new StreamableHTTPClientTransport(new URL(url), { requestInit: { headers } }));
 assert.equal((await distant.listResources()).resources[0].name, 'rates');
+assert.equal(distant.getInstructions(), 'Pay late');
 await approved(distant, { to: 'kim' });
+writeFileSync(`${folder}/session`, '');
+assert(!(await distant.callTool({ name: 'look', arguments: {} })).isError);
+rmSync(`${folder}/session`);
 assert.equal(await pay(distant, { to: 'kim' }), 'paid');
 
 // Over HTTP, a cancellation ends the wait of its own session, although the call's stream stays open.

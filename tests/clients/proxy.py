@@ -7,7 +7,9 @@ from __future__ import annotations
 
 import asyncio
 import json
+import os
 import re
+import subprocess
 import sys
 from pathlib import Path
 from typing import Any
@@ -54,6 +56,12 @@ async def main(aegis: str, endpoint: str, folder: Path) -> None:
                 result = await host.call_tool("order", {"item": mode})
             assert result.structured_content == {"ordered": mode}, result
     assert (folder / "orders").read_text().split() == modes
+
+    # This server starts so slowly that it gets both handshakes. It needs the variable that its policy names.
+    slow = json.dumps(["sh", "-c", '[ -e slept ] || { touch slept; sleep 11; }; exec "$0" "$@"'])
+    (folder / "slow.toml").write_text(policy.replace("command = [", f"command = {slow[:-1]}, "))
+    words = [aegis, "mcp", "proxy", "--print-policy", "--of", "ann", "--policy", str(folder / "slow.toml")]
+    assert '[tools."order"]' in subprocess.check_output(words, env={**os.environ, "PYTHONPATH": paths}, text=True)
     print("only approved calls have run")
 
 

@@ -20,29 +20,33 @@ export class Client extends BaseClient {
      *
      * With a `rule`, leave `of` empty and `need` 0: the rule determines who approves, and its tiers how many.
      *
-     * All calls with the same `name` return the same request, also after a crash. To find it, they read this agent's
+     * All calls with the same `name` return the same request, also after a crash. It is looked for among this agent's
      * requests of the last `lookbackS` seconds. The same name with another action throws a `RangeError`.
+     * Several names can share a `fingerprint`. With `usableS`, the approval expires so long after `withinS`.
      * @param {string} title
      * @param {Members} action
      * @param {string | readonly string[]} [of]
      * @param {number} [need]
      * @param {number} [withinS]
-     * @param {{ reason?: string, rule?: string, name?: string, lookbackS?: number }} [options]
+     * @param {{ reason?: string, rule?: string, name?: string, lookbackS?: number, usableS?: number, fingerprint?: string }} [options]
      * @returns {Promise<Asked>}
      */
-    askApproval(title: string, action: Members, of?: string | readonly string[], need?: number, withinS?: number, { reason, rule, name, lookbackS }?: {
+    askApproval(title: string, action: Members, of?: string | readonly string[], need?: number, withinS?: number, { reason, rule, name, lookbackS, usableS, fingerprint, }?: {
         reason?: string;
         rule?: string;
         name?: string;
         lookbackS?: number;
+        usableS?: number;
+        fingerprint?: string;
     }): Promise<Asked>;
     /**
      * Returns the proposal of this agent's newest request for approval that has a name and fits. It is one node's word.
      * @param {(proposal: Members) => boolean | Promise<boolean>} fits
      * @param {number} lookbackS
+     * @param {string} [name] lets the node search for this name or fingerprint
      * @returns {Promise<Members | undefined>}
      */
-    newestRequest(fits: (proposal: Members) => boolean | Promise<boolean>, lookbackS: number): Promise<Members | undefined>;
+    newestRequest(fits: (proposal: Members) => boolean | Promise<boolean>, lookbackS: number, name?: string): Promise<Members | undefined>;
     /**
      * Waits for an approval, verifies it, uses it up, and returns the agents who have approved. Begin only after that.
      * If `signal` ends the wait, nothing is used.

@@ -57,6 +57,9 @@ export class NotApproved extends AegisError {
     constructor(approval: Record<string, any>);
     approval: Record<string, any>;
 }
+/** The approval was used before. Its action has run, unless that program ended right after the use. */
+export class AlreadyUsed extends NotApproved {
+}
 /** A proof is wrong: somebody has changed or forged it. */
 export class Invalid extends AegisError {
 }

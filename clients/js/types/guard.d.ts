@@ -5,15 +5,15 @@
  * @property {string} tool the name that approvers see
  * @property {string} [rule] the rule that names the approvers; or else `need` of `of` must approve
  * @property {string | readonly string[]} [of]
- * @property {number} [need]
+ * @property {number} [need] all by default
  * @property {number} [withinS] the time that approvers have to answer
- * @property {readonly string[]} [secret] arguments whose values approvers do not see; a change needs a new approval
+ * @property {readonly string[]} [secret] names of arguments, or JSON pointers, whose values approvers do not see; a change needs a new approval
  * @property {number} [waitS] after this time, a call throws `Pending`
  * @property {boolean} [acceptFewerNodes] accept that the client has too few endpoints to rule out a second run
  */
 /**
  * Returns a function that runs `action` only after its object of arguments was approved. A repeated call finds its open
- * request. With a `name`, such as the id of a tool call, a repeat never asks again. If `signal` ends the wait, nothing is
+ * request. With a `name`, such as the id of a tool call, a replay never asks again. If `signal` ends the wait, nothing is
  * used. The approval covers nothing in the second argument.
  * @template {Members} A
  * @template {{ signal?: AbortSignal, name?: string }} C
@@ -39,13 +39,16 @@ export type GuardTerms = {
      */
     rule?: string | undefined;
     of?: string | readonly string[] | undefined;
+    /**
+     * all by default
+     */
     need?: number | undefined;
     /**
      * the time that approvers have to answer
      */
     withinS?: number | undefined;
     /**
-     * arguments whose values approvers do not see; a change needs a new approval
+     * names of arguments, or JSON pointers, whose values approvers do not see; a change needs a new approval
      */
     secret?: readonly string[] | undefined;
     /**

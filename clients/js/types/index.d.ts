@@ -10,4 +10,4 @@ export type Receipt = import("./base.js").Receipt;
 export type Request = import("./errors.js").Request;
 export type Decision = import("./verifying.js").Decision;
 export { Drafts, SharedState } from "./drafts.js";
-export { AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved } from "./errors.js";
+export { AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Unanswered, Undecided, Unserved } from "./errors.js";

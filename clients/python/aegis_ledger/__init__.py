@@ -5,14 +5,14 @@ from .approvals import Approvers, Asked
 from .client import Client, Proposal, Receipt
 from .drafts import Drafts, SharedState
 from .errors import (
-    AegisError, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Request, Unanswered,
-    Undecided, Unserved,
+    AegisError, AlreadyUsed, BadKey, Inconclusive, Invalid, Mismatch, NotApproved, Pending, Refused, Request,
+    Unanswered, Undecided, Unserved,
 )  # fmt: skip
 from .signing import Key
 from .verifying import Decision, verify
 
 __all__ = [
-    "AegisError", "Approvers", "Asked", "AsyncClient", "BadKey", "Client", "Decision", "Drafts", "Inconclusive",
-    "Invalid", "Key", "Mismatch", "NotApproved", "Pending", "Proposal", "Receipt", "Refused", "Request",
-    "SharedState", "Unanswered", "Undecided", "Unserved", "verify",
+    "AegisError", "AlreadyUsed", "Approvers", "Asked", "AsyncClient", "BadKey", "Client", "Decision", "Drafts",
+    "Inconclusive", "Invalid", "Key", "Mismatch", "NotApproved", "Pending", "Proposal", "Receipt", "Refused",
+    "Request", "SharedState", "Unanswered", "Undecided", "Unserved", "verify",
 ]  # fmt: skip

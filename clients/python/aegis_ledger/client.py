@@ -19,7 +19,9 @@ from urllib.parse import quote, urlsplit
 
 from .approvals import Approvers, Asked, is_own, is_request_for, run_of, seconds_of
 from .connections import ANSWER_S, Connections
-from .errors import Invalid, Mismatch, NotApproved, Pending, Refused, Request, Unanswered, Undecided, Unserved
+from .errors import (
+    AlreadyUsed, Invalid, Mismatch, NotApproved, Pending, Refused, Request, Unanswered, Undecided, Unserved,
+)  # fmt: skip
 from .guard import F, Guard
 from .secret import check_joint_key, encrypt_answer
 from .signing import Key, canonical, from_base64url, sha256, voting_digest
@@ -303,13 +305,15 @@ class Client:
     def ask_approval(
         self, title: str, action: Mapping[str, Any], of: str | Sequence[str] = (), need: int = 0,
         within_s: int = 1800, *, reason: str = "", rule: str = "", name: str = "", lookback_s: float = math.inf,
+        usable_s: int = 0, fingerprint: str = "",
     ) -> Asked:  # fmt: skip
         """Asks people or agents to approve exactly this action, for a single use.
 
         With a `rule`, leave out `of` and `need`: the rule determines who approves, and its tiers how many.
 
-        All calls with the same `name` return the same request, also after a crash. To find it, they read this
+        All calls with the same `name` return the same request, also after a crash. It is looked for among this
         agent's requests of the last `lookback_s` seconds. The same name with another action raises `ValueError`.
+        Several names can share a `fingerprint`. With `usable_s`, the approval expires so long after `within_s`.
         """
         of = _listed(of) if of else []
         if rule and (of or need):
@@ -329,6 +333,11 @@ class Client:
             # This node may lie, but all nodes compare a request with the rule that it names.
             if _setting(asked, "rule", "name") != rule:
                 raise Mismatch(f"the node's answer is not a request under the rule {rule}, so nobody was asked")
+        if usable_s:
+            until = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + within_s + usable_s))
+            asked.setdefault("metadata", {}).setdefault("aegis", {})["use_until"] = until
+        if fingerprint:
+            asked.setdefault("metadata", {})["fingerprint"] = fingerprint
         document: dict[str, Any] = {
             **asked, "type": "approval", "title": title, "description": reason, "voting_period_s": within_s,
             # Nobody else knows the random number, so that the approval is good for this run alone.
@@ -339,7 +348,7 @@ class Client:
         document["metadata"] = {**asked.get("metadata", {}), "name": name}
         document["content"]["run_sha256"] = run_of(self.key, document)
         for attempt in range(ATTEMPTS_MAX):
-            if earlier := self._newest_request(lambda it: it["metadata"]["name"] == name, lookback_s):
+            if earlier := self._newest_request(name, lambda it: it["metadata"]["name"] == name, lookback_s):
                 found = Asked(earlier["proposal_id"], self._read(_path(earlier["proposal_id"], "document")))
                 if not is_request_for(json.loads(found.document), document):
                     raise ValueError(f"{found.id} has the name {name!r}, but another action or other approvers")
@@ -388,7 +397,13 @@ class Client:
         self.step(asked.id, "cancel")
 
     def requires_approval(self, **terms: Any) -> Callable[[F], F]:
-        """Returns a decorator that runs a function only with approved arguments. `Guard` has the terms."""
+        """Returns a decorator that runs a function only with approved arguments. `Guard` has the terms.
+
+        Put it directly above `def`, **below** a framework's decorator. Otherwise the framework keeps the bare
+        function, which then runs without an approval.
+        """
+        if terms.get("of") and "need" not in terms:
+            terms["need"] = len(_listed(terms["of"]))
         return Guard(self, **terms).decorate
 
     def _confirmations(self) -> int:
@@ -408,14 +423,30 @@ class Client:
             approval = self.get(f"/approvals/{asked.id}?wait={wait_s}s")
         if approval["status"] in ("pending", "approved"):
             return approval["status"] == "approved"
+        if approval["status"] == "used":
+            raise AlreadyUsed(approval)
         is_unanswered = approval["status"] == "refused" and not approval["refused_by"]
         is_withdrawn = is_unanswered and self.get(f"/proposals/{asked.id}")["status"] == "cancelled"
         raise NotApproved({**approval, "withdrawn": True} if is_withdrawn else approval)
 
-    def _newest_request(self, fits: Callable[[dict[str, Any]], bool], lookback_s: float) -> dict[str, Any] | None:
-        """Returns this agent's newest request for approval that has a name and fits."""
-        own = f"/proposals?type=approval&limit=200&author={quote(self.agent, safe='')}"
-        for found in self.each(own, "proposals"):
+    def _newest_request(
+        self, name: str, fits: Callable[[dict[str, Any]], bool], lookback_s: float
+    ) -> dict[str, Any] | None:  # fmt: skip
+        """Returns this agent's newest request for approval that has this name or fingerprint, and fits."""
+        own = f"/proposals?type=approval&author={quote(self.agent, safe='')}"
+        age = f"&within_s={math.ceil(lookback_s)}" if lookback_s < math.inf else ""
+        try:
+            return self._first_request(f"{own}&limit=1&name={quote(name, safe='')}{age}", fits, lookback_s)
+        except Refused as refused:
+            # Older nodes cannot search.
+            if refused.code != "invalid_query":
+                raise
+        return self._first_request(f"{own}&limit=200", fits, lookback_s)
+
+    def _first_request(
+        self, path: str, fits: Callable[[dict[str, Any]], bool], lookback_s: float
+    ) -> dict[str, Any] | None:  # fmt: skip
+        for found in self.each(path, "proposals"):
             if time.time() - seconds_of(found["created_at"]) > lookback_s:
                 break
             name = found["metadata"].get("name") if isinstance(found.get("metadata"), dict) else None

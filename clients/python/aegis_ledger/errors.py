@@ -16,6 +16,10 @@ class Request(NamedTuple):
 class AegisError(Exception):
     """The base class of all errors of this package."""
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        # By default, unpickling would call the constructor with the message.
+        return Exception.__new__, (type(self), *self.args), self.__dict__
+
 
 class BadKey(AegisError):
     """The text does not contain a private Ed25519 key."""
@@ -83,6 +87,10 @@ class NotApproved(AegisError):
         why = f"refused by {refused}" if refused else f"too few answered in time; no answer from {silent}"
         why = "it was withdrawn" if approval.get("withdrawn") else why
         super().__init__("it was used before" if approval["status"] == "used" else why)
+
+
+class AlreadyUsed(NotApproved):
+    """The approval was used before. Its action has run, unless that program ended right after the use."""
 
 
 class Invalid(AegisError):

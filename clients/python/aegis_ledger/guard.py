@@ -6,21 +6,21 @@ import asyncio
 import copy
 import functools
 import inspect
+import math
 import random
 import time
-from typing import TYPE_CHECKING, Any, Callable, Iterable, Sequence, TypeVar, cast
+from typing import Any, Callable, Iterable, Protocol, Sequence, TypeVar, cast
 
 from .approvals import Asked, is_own, keyed, seconds_of
-from .errors import NotApproved, Pending, Refused
-
-if TYPE_CHECKING:
-    from .client import Client
+from .arguments import describe, path_of
+from .errors import AlreadyUsed, NotApproved, Pending, Refused
+from .signing import Key
 
 F = TypeVar("F", bound=Callable[..., Any])
 T = TypeVar("T")
 
-# JSON readers agree on whole numbers up to this one.
-EXACT_MAX = 2**53 - 1
+# An approval can be used until this long after the time for answers.
+USABLE_S = 3_600
 # After a refusal, nobody is asked again for this long.
 REFUSAL_HOLDS_S = 3_600
 # The cluster remembers a request's `jti` for a day, so requests are looked for somewhat longer.
@@ -31,23 +31,45 @@ VOID = ("policy_violation", "too_late")
 POLL_S = (0.2, 5.0)
 
 
+class Requester(Protocol):
+    """The part of a client that a guard uses."""
+
+    key: Key | None
+
+    @property
+    def _nodes(self) -> Sequence[Any]: ...
+    def _confirmations(self) -> int: ...
+    def _is_given(self, asked: Asked, wait_s: int) -> bool: ...
+    def _patience_s(self, asked: Asked, within_s: float | None) -> float: ...
+    def _newest_request(self, name: str, fits: Callable[..., bool], lookback_s: float) -> Any: ...
+    def ask_approval(self, *args: Any, **kwargs: Any) -> Asked: ...
+    def get(self, path: str) -> Any: ...
+    def use_approval(self, asked: Asked) -> Any: ...
+    def wait_for_approval(self, asked: Asked, within_s: float | None) -> None: ...
+    def withdraw(self, asked: Asked) -> None: ...
+
+
 class Guard:
     """The terms of `requires_approval`.
 
-    The approvers are those of a `rule`, or `need` of `of`. They have `within_s` to answer. They see the
+    The approvers are those of a `rule`, or `need` of `of`, by default all. They have `within_s`. They see the
     `tool`, by default the function's module and name, and its arguments. They do not see the values of those under
     `secret`, but a change of one needs a new approval. The approval does not cover those under `omit`.
 
     A repeated call finds its open request. After `wait_s`, a call raises `Pending`. `name` gets the call's
-    arguments, and returns a name such as the id of a tool call: a repeat with that name never asks again.
+    arguments, and returns a name such as the id of a tool call: a replay with that name never asks again.
+
+    Nobody can cancel the wait of a plain `def`, so it can run after a framework has given up on it. With
+    `awaitable`, it becomes a coroutine that waits, and only then runs the function in a thread.
 
     The client needs more endpoints than nodes may be dishonest, unless you `accept_fewer_nodes`.
     """
 
     def __init__(
-        self, client: Client, *, rule: str = "", of: str | Sequence[str] = (), need: int = 0, within_s: int = 1800,
-        secret: Iterable[str] = (), omit: Iterable[str] = (), wait_s: float | None = None,
+        self, client: Requester, *, rule: str = "", of: str | Sequence[str] = (), need: int = 0,
+        within_s: int = 1800, secret: Iterable[str] = (), omit: Iterable[str] = (), wait_s: float | None = None,
         name: Callable[..., str] | None = None, tool: str = "", accept_fewer_nodes: bool = False,
+        awaitable: bool = False,
     ) -> None:  # fmt: skip
         if len(client._nodes) < (needed := client._confirmations()) and not accept_fewer_nodes:
             raise ValueError(
@@ -56,11 +78,11 @@ class Guard:
             )
         self._client, self._wait_s, self._name, self._tool = client, wait_s, name, tool
         self._terms: dict[str, Any] = {"rule": rule, "of": of, "need": need, "within_s": within_s}
-        self._secret, self._omit = set(secret), set(omit)
+        self._secret, self._omit, self._awaitable = sorted(secret), set(omit), awaitable
 
     def decorate(self, function: F) -> F:
         signature = inspect.signature(function)
-        if unknown := (self._secret | self._omit) - set(signature.parameters):
+        if unknown := ({path_of(it)[0] for it in self._secret} | self._omit) - set(signature.parameters):
             raise TypeError(f"{function.__qualname__} has no parameter {', '.join(sorted(unknown))}")
 
         def bind(args: Any, kwargs: Any) -> tuple[inspect.BoundArguments, dict[str, Any], str]:
@@ -82,44 +104,51 @@ class Guard:
             asked = await asyncio.to_thread(self._request, action, name)
             await wait_for_approval(self._client, asked, self._wait_s)
             await asyncio.to_thread(self._use, asked)
-            return await function(*bound.args, **bound.kwargs)
+            if inspect.iscoroutinefunction(function):
+                return await function(*bound.args, **bound.kwargs)
+            return await asyncio.to_thread(function, *bound.args, **bound.kwargs)
 
-        return cast(F, guarded_coroutine if inspect.iscoroutinefunction(function) else guarded)
+        return cast(F, guarded_coroutine if self._awaitable or inspect.iscoroutinefunction(function) else guarded)
 
     def _action(self, function: Callable[..., Any], bound: inspect.BoundArguments) -> dict[str, Any]:
         """Describes a call. Its arguments become copies, so that nobody changes them during the wait."""
-        shown, hidden = {}, {}
-        for name in [name for name in bound.arguments if name not in self._omit]:
-            value = bound.arguments[name] = copy.deepcopy(bound.arguments[name])
-            _check_json(name, value)
-            if name in self._secret:
-                hidden[name] = keyed(self._client.key, "secret", [name, value])
-            shown[name] = "(hidden)" if name in self._secret else value
-        action = {"tool": self._tool or f"{function.__module__}.{function.__qualname__}", "arguments": shown}
-        return {**action, "hidden": hidden} if hidden else action
+        covered = {name: copy.deepcopy(it) for name, it in bound.arguments.items() if name not in self._omit}
+        bound.arguments.update(covered)
+        tool = self._tool or f"{function.__module__}.{function.__qualname__}"
+        return describe(self._client.key, tool, covered, self._secret)
 
     def _request(self, action: dict[str, Any], name: str) -> Asked:
         """Returns the open request for a call, and asks if there is none."""
-        client, title = self._client, f"Call {action['tool']}"
-        if name:
-            return client.ask_approval(title, action, name=name, **self._terms)
-        fingerprint, reason = keyed(client.key, "fingerprint", [action, self._terms]), ""
-        lookback_s = LOOKBACK_S + self._terms["within_s"]
-        name = f"{fingerprint}/first"
+        client, reason = self._client, ""
+        fingerprint = keyed(client.key, "fingerprint", [action, self._terms])
+        lookback_s = math.inf if name else LOOKBACK_S + self._terms["within_s"]
 
-        def fits(found: dict[str, Any]) -> bool:
+        def is_unnamed(found: dict[str, Any]) -> bool:
             return found["metadata"]["name"].startswith(f"{fingerprint}/") and is_own(client.key, found)
 
-        if last := client._newest_request(fits, lookback_s):
-            approval = client.get(f"/approvals/{last['proposal_id']}")
-            is_recent = time.time() - seconds_of(last.get("closed_at") or last["created_at"]) < REFUSAL_HOLDS_S
-            if approval["status"] == "refused" and approval["refused_by"] and is_recent:
-                raise NotApproved(approval)
-            is_open = approval["status"] in ("pending", "approved")
-            name = last["metadata"]["name"] if is_open else f"{fingerprint}/{last['proposal_id']}"
-            if approval["status"] == "used":
-                reason = f"The same call may have run as {last['proposal_id']}."
-        return client.ask_approval(title, action, reason=reason, name=name, lookback_s=lookback_s, **self._terms)
+        def is_refusal(found: dict[str, Any]) -> bool:
+            is_same = found["metadata"].get("fingerprint") == fingerprint or is_unnamed(found)
+            if not is_same or found["status"] not in ("rejected", "cancelled"):
+                return False
+            is_recent = time.time() - seconds_of(found["closed_at"]) < REFUSAL_HOLDS_S
+            return is_recent and bool(client.get(f"/approvals/{found['proposal_id']}")["refused_by"])
+
+        if name:
+            is_new = not client._newest_request(name, lambda it: it["metadata"]["name"] == name, lookback_s)
+        elif last := client._newest_request(fingerprint, is_unnamed, lookback_s):
+            status = client.get(f"/approvals/{last['proposal_id']}")["status"]
+            is_new = status not in ("pending", "approved")
+            name = f"{fingerprint}/{last['proposal_id']}" if is_new else last["metadata"]["name"]
+            reason = f"The same call may have run as {last['proposal_id']}." if status == "used" else ""
+        else:
+            is_new, name = True, f"{fingerprint}/first"
+        refusals_s = REFUSAL_HOLDS_S + self._terms["within_s"]
+        if is_new and (refused := client._newest_request(fingerprint, is_refusal, refusals_s)):
+            raise NotApproved(client.get(f"/approvals/{refused['proposal_id']}"))
+        return client.ask_approval(
+            f"Call {action['tool']}", action, reason=reason, name=name, lookback_s=lookback_s, usable_s=USABLE_S,
+            fingerprint=fingerprint, **self._terms,
+        )  # fmt: skip
 
     def _use(self, asked: Asked) -> None:
         try:
@@ -129,21 +158,7 @@ class Guard:
             if approval["status"] == "approved" and refused.code in VOID:
                 # The next call asks again.
                 self._client.withdraw(asked)
-            raise NotApproved(approval) if approval["status"] == "used" else refused from None
-
-
-def _check_json(name: str, value: Any) -> None:
-    """Fails unless JSON holds a value exactly, so that approvers see what the function gets."""
-    if type(value) in (list, tuple):
-        for item in value:
-            _check_json(name, item)
-    elif type(value) is dict and all(type(key) is str for key in value):
-        _check_json(name, list(value.values()))
-    elif type(value) in (int, float):
-        if not abs(value) <= EXACT_MAX:
-            raise ValueError(f"`{name}` has a number that JSON cannot hold exactly; pass it as a string")
-    elif value is not None and type(value) not in (str, bool):
-        raise TypeError(f"`{name}` has a {type(value).__name__}, which JSON cannot hold; convert it, or `omit` it")
+            raise AlreadyUsed(approval) if approval["status"] == "used" else refused from None
 
 
 async def poll(attempt: Callable[[], T], within_s: float) -> T | None:
@@ -157,7 +172,7 @@ async def poll(attempt: Callable[[], T], within_s: float) -> T | None:
     return found
 
 
-async def wait_for_approval(client: Client, asked: Asked, within_s: float | None) -> None:
+async def wait_for_approval(client: Requester, asked: Asked, within_s: float | None) -> None:
     patience_s = await asyncio.to_thread(client._patience_s, asked, within_s)
     if not await poll(lambda: client._is_given(asked, 0), patience_s):
         raise Pending(asked.id)

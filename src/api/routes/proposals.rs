@@ -8,8 +8,8 @@ use aegis_answers::proposals::{
 use aegis_answers::{ProblemDocument, Text, schema};
 use aegis_ledger::query::{ProposalFilter, ProposalView};
 use aegis_ledger::{
-    Archive, ArchiveError, FrozenTerms, Method, Outcome, Principal, ProblemCode, ProposalNo,
-    ProposalRecord, ProposalType, Refusal, Status, query,
+    Archive, ArchiveError, FrozenTerms, LedgerTime, Method, Outcome, Principal, ProblemCode,
+    ProposalNo, ProposalRecord, ProposalType, Refusal, Status, query,
 };
 
 use super::submission;
@@ -22,6 +22,7 @@ use crate::server::page::ListPage;
 use crate::server::query::Query;
 use crate::server::reply::{HandlerResult, Reply};
 use crate::service::ballots::is_open_by_own_clock;
+use crate::service::clock;
 
 /// Submit a proposal
 ///
@@ -80,6 +81,8 @@ pub(crate) async fn propose(call: &Call) -> HandlerResult {
         ("outcome" = inline(Option<schema::OutcomeFilter>), Query, description = "Only proposals whose voting ended with this outcome, whatever their status is now"),
         ("type" = inline(Option<schema::TypeFilter>), Query, description = "Only proposals of this type"),
         ("author" = inline(Option<schema::AgentId>), Query, description = "Only proposals by this agent, or by `administrator`"),
+        ("name" = Option<String>, Query, description = "Only proposals whose `metadata.name` or `metadata.fingerprint` is this text, or begins with it and a slash. A page can be empty and still have a `next_cursor`."),
+        ("within_s" = Option<u64>, Query, description = "Only proposals that are at most this many seconds old"),
         super::parameters::Paged,
         super::parameters::ConsistencyParameter,
     ),
@@ -88,9 +91,25 @@ pub(crate) async fn propose(call: &Call) -> HandlerResult {
 pub(crate) async fn list(call: &Call) -> HandlerResult {
     let mut parameters = call.query()?;
     let filter = filter_of(&mut parameters)?;
+    let name = parameters.take_parsed("name", "a text", |text| Some(text.to_owned()))?;
+    let within_s: Option<u64> =
+        parameters.take_parsed("within_s", "a number", |text| text.parse().ok())?;
     let page = parameters.page::<ProposalNo>()?;
     let read = move |archive: &dyn Archive| {
-        let found = query::proposals(archive, &filter, page.after, page.limit)?;
+        let found = match (&name, within_s) {
+            (None, None) => query::proposals(archive, &filter, page.after, page.limit)?,
+            _ => {
+                let within_ms = within_s.unwrap_or(u64::MAX).saturating_mul(1_000);
+                let since = LedgerTime(clock(archive)?.0.saturating_sub(within_ms));
+                query::named_proposals(
+                    archive,
+                    &filter,
+                    (name.as_deref(), since),
+                    page.after,
+                    page.limit,
+                )?
+            }
+        };
         let list_page = ListPage::fill(found.items, found.next, |view| {
             Ok((view.record.no, proposal_of(archive, &view)?))
         })?;

@@ -4,7 +4,8 @@ use std::sync::Arc;
 
 use aegis_answers::spaces::CallerSpace;
 use aegis_answers::spaces::{self, Space, SpaceList, SpaceSize};
-use aegis_ledger::{Archive, SpaceId, query};
+use aegis_http::Holder;
+use aegis_ledger::{Archive, Principal, SpaceId, query};
 
 use crate::problem::Problem;
 use crate::server::call::Call;
@@ -109,5 +110,9 @@ pub(crate) async fn size(call: &Call) -> HandlerResult {
 pub(crate) async fn of_caller(call: &Call) -> HandlerResult {
     let view = call.read(call.query()?.finish()?).await?;
     let space = call.read_access().own;
-    Ok(Reply::json(&CallerSpace { space }).at(view.index))
+    let agent_id = match call.identity.authenticated() {
+        Some(Holder::Principal(Principal::Agent(id))) => Some(id.clone()),
+        _ => None,
+    };
+    Ok(Reply::json(&CallerSpace { space, agent_id }).at(view.index))
 }

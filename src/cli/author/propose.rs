@@ -98,6 +98,19 @@ impl Author {
         Ok(())
     }
 
+    /// Like [`Self::complete`], and returns the agent that asks for an approval: the given one, or the token's owner.
+    pub(crate) async fn find_requester(
+        &mut self,
+        context: &mut Context<'_>,
+        client: &Client,
+    ) -> Result<Option<AgentId>, Failure> {
+        self.complete(context, client).await?;
+        Ok(match &self.agent {
+            Some(agent) => Some(agent.clone()),
+            None => home::of_caller(client).await?.and_then(|it| it.agent_id),
+        })
+    }
+
     /// The agent that proposes, if one was given.
     pub(crate) const fn agent(&self) -> Option<&AgentId> {
         self.agent.as_ref()

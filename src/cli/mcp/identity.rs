@@ -74,6 +74,9 @@ pub(super) async fn check_at_start<E: Into<Failure>>(
         .map(|checked| checked.map_err(Into::into))
     {
         Ok(Ok(())) => Ok(()),
+        Ok(Err(failure)) if failure.refusal() == Some("unknown_agent") => Err(failure.advise(
+            "in a private space, add --token-file with the agent's token from `aegis token create`, and give its full id",
+        )),
         Ok(Err(failure)) if failure.exit() != Exit::Unreachable => Err(failure),
         Ok(Err(failure)) => {
             context.console.note(format_args!(

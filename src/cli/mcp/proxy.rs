@@ -9,9 +9,7 @@ use aegis_explain::time::parse_seconds;
 use aegis_files::secret;
 use aegis_ledger::AgentId;
 use aegis_mcp::front::ProxyFront;
-use aegis_proxy::{
-    GuardedServer, ProxyAgent, ProxyError, ProxyPolicy, ServerAddress, first_policy,
-};
+use aegis_proxy::{GuardedServer, ProxyAgent, ProxyError, ProxyPolicy, policy_for};
 use clap::Args;
 use serde_json::json;
 use tokio::net::TcpListener;
@@ -38,15 +36,15 @@ pub(super) struct ProxyArgs {
     /// The agent's private key (PKCS#8 PEM, 0600)
     #[arg(long, value_name = "FILE", env = "AEGIS_KEY_FILE")]
     key: Option<PathBuf>,
-    /// Print a first policy for the server after `--`, in which every tool is guarded
-    #[arg(long, conflicts_with = "policy", requires_all = ["of", "command"])]
+    /// Print a first policy for the server after `--` or in --policy, in which every tool is guarded
+    #[arg(long, requires = "of")]
     print_policy: bool,
     /// With --print-policy: the approvers, of whom one is enough
     #[arg(
         long,
         value_name = "IDS",
         value_delimiter = ',',
-        conflicts_with = "policy"
+        requires = "print_policy"
     )]
     of: Vec<AgentId>,
     /// How long a call waits for its approvers; keep it below the timeout of the model's program
@@ -76,20 +74,43 @@ pub(super) struct ProxyArgs {
     command: Vec<String>,
 }
 
-pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(), Failure> {
+/// Returns the policy with its text. Without a file, it has only the command.
+fn read_policy(args: &ProxyArgs) -> Result<(ProxyPolicy, String), Failure> {
     let Some(file) = &args.policy else {
-        let address = ServerAddress::program(args.command.clone(), &current_folder()?, Vec::new())?;
-        let tools = address
-            .connect()
-            .await?
-            .tools()
-            .await
-            .map_err(ProxyError::from)?;
-        let policy = first_policy(&args.command, &tools, &args.of);
-        return context
-            .console
-            .deliver_text(format!("{}\n", policy.trim_end()));
+        let text = policy_for(&args.command);
+        return Ok((ProxyPolicy::parse(&text, &current_folder()?)?, text));
     };
+    let unreadable = || Failure::context(format!("cannot read {}", file.display()));
+    let found = fs::canonicalize(located(file, args.key.as_deref())?).map_err(unreadable())?;
+    let text = fs::read_to_string(&found).map_err(unreadable())?;
+    match ProxyPolicy::parse(&text, secret::parent(&found)) {
+        Ok(policy) => Ok((policy, text)),
+        Err(error) => Err(Failure::say(
+            Exit::Usage,
+            format_args!("{}: {error}", found.display()),
+        )),
+    }
+}
+
+async fn print_policy(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(), Failure> {
+    let (policy, text) = read_policy(args)?;
+    let server = policy.address.connect().await?;
+    let tools = server.tools().await;
+    server
+        .close()
+        .await
+        .map_err(Failure::context("cannot end the MCP server"))?;
+    context.console.deliver_text(policy.completed(
+        &text,
+        &tools.map_err(ProxyError::from)?,
+        &args.of,
+    ))
+}
+
+pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(), Failure> {
+    if args.print_policy {
+        return print_policy(context, args).await;
+    }
     let ModelIdentity {
         client,
         id,
@@ -102,13 +123,7 @@ pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(
         args.key.as_deref(),
         &args.trust,
     )?;
-    let unreadable = Failure::context(format!("cannot read {}", file.display()));
-    let file = fs::canonicalize(located(file, args.key.as_deref())?).map_err(unreadable)?;
-    let text = fs::read_to_string(&file)
-        .map_err(Failure::context(format!("cannot read {}", file.display())))?;
-    let policy = ProxyPolicy::parse(&text, secret::parent(&file));
-    let policy = policy
-        .map_err(|error| Failure::say(Exit::Usage, format_args!("{}: {error}", file.display())))?;
+    let (policy, _) = read_policy(args)?;
     let agent = ProxyAgent {
         client,
         id,
@@ -145,9 +160,9 @@ pub(super) async fn run(context: &mut Context<'_>, args: &ProxyArgs) -> Result<(
         () = signals.asked() => Ok(()),
     };
     // Hosts send SIGTERM soon after they have closed the pipe, so only SIGKILL ends a call whose approval is used.
-    front.finish().await;
+    let ended = front.finish().await;
     stop.cancel();
-    served
+    served.and(ended.map_err(Failure::context("cannot end the MCP server")))
 }
 
 async fn listen(

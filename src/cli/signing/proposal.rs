@@ -140,8 +140,8 @@ impl<'a> SignerDraft<'a> {
         args: &ProposalArgs,
     ) -> Result<ProposalNo, Failure> {
         let mut author = args.author.clone();
-        author.complete(context, client).await?;
-        let document = self.document(args, author.agent())?;
+        let document =
+            self.document(args, author.find_requester(context, client).await?.as_ref())?;
         let present = self
             .signer
             .named

@@ -138,7 +138,7 @@ pub fn secret_arguments(arguments: &[String]) -> Vec<usize> {
             .all(|char| char.is_ascii_alphanumeric() || char == '_');
         is_name
             && is_secret_by_name(&name)
-            && !["FILE", "PATH", "STDIN"]
+            && !["FILE", "PATH", "STDIN", "MAX_TOKENS"]
                 .iter()
                 .any(|end| name.ends_with(end))
     };
@@ -150,7 +150,24 @@ pub fn secret_arguments(arguments: &[String]) -> Vec<usize> {
             word.split_once('=')
                 .is_some_and(|(name, value)| names_secret(name) && is_value(value))
         };
+        let is_header = argument.match_indices(':').any(|(at, _)| {
+            let name = argument[..at]
+                .rsplit([' ', '=', '\'', '"'])
+                .next()
+                .unwrap_or_default();
+            let value = argument[at + 1..]
+                .trim_start()
+                .trim_start_matches("Bearer ");
+            // `auth:8080` is an address, and `api-key:4f2a` a header.
+            let is_like_header = name.contains('-')
+                || name.starts_with(char::is_uppercase)
+                || argument[at..].starts_with(": ");
+            is_value(value)
+                && (name.to_lowercase().ends_with("authorization")
+                    || (is_like_header && names_secret(name)))
+        });
         if has_password(argument)
+            || is_header
             || argument.split_whitespace().any(assigns)
             || (is_named && is_value(argument))
         {
@@ -191,6 +208,16 @@ mod tests {
             (
                 &["--user", "app", "--password", "hunter2", "--api-key=4f2a"],
                 &[4, 5],
+            ),
+            (
+                &[
+                    "Authorization: Bearer 4f",
+                    "--header=X-Api-Key:4f",
+                    "Authorization:${AUTH}",
+                    "Accept: text/html",
+                    "auth:8080",
+                ],
+                &[1, 2],
             ),
             (
                 &["-c", "PGPASSWORD=hunter2 psql", "PGPASSWORD=$PW psql"],

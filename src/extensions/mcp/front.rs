@@ -12,9 +12,8 @@ use http_body_util::combinators::BoxBody;
 use rmcp::model::{
     CallToolRequestParams, CallToolResponse, CallToolResult, GetPromptRequestParams,
     GetPromptResponse, Implementation, ListPromptsResult, ListResourceTemplatesResult,
-    ListResourcesResult, ListToolsResult, PaginatedRequestParams, ProgressNotificationParam,
-    ProgressToken, ReadResourceRequestParams, ReadResourceResponse, ServerCapabilities,
-    ServerConfig, SubscriptionFilter, Tool,
+    ListResourcesResult, ListToolsResult, PaginatedRequestParams, ReadResourceRequestParams,
+    ReadResourceResponse, ServerCapabilities, ServerConfig, SubscriptionFilter, Tool,
 };
 use rmcp::service::{RequestContext, SubscriptionContext};
 use rmcp::transport::StreamableHttpServerConfig;
@@ -24,11 +23,15 @@ use rmcp::transport::streamable_http_server::StreamableHttpService;
 use rmcp::transport::streamable_http_server::session::never::NeverSessionManager;
 use rmcp::{ErrorData, Peer, RoleClient, RoleServer, ServerHandler, ServiceExt as _};
 use serde_json::{Map, Value};
+use tokio::io::AsyncReadExt as _;
+use tokio_util::io::StreamReader;
 use tokio_util::sync::CancellationToken;
 use tokio_util::task::TaskTracker;
 
+use crate::connection::ConnectError;
+use crate::host_call::HostCall;
 use crate::numbers;
-use crate::upstream::{ConnectError, UpstreamServer, passed_on};
+use crate::upstream::UpstreamServer;
 
 /// Decides which tools a host sees, and what becomes of its calls.
 pub trait ToolFilter: Send + Sync + 'static {
@@ -38,28 +41,6 @@ pub trait ToolFilter: Send + Sync + 'static {
         self: Arc<Self>,
         call: HostCall,
     ) -> BoxFuture<'static, Result<CallToolResult, ErrorData>>;
-}
-
-/// A call of a tool, without anything else that the host has sent with it.
-pub struct HostCall {
-    pub name: String,
-    pub arguments: Map<String, Value>,
-    /// Cancelled when the host gives up.
-    pub cancelled: CancellationToken,
-    progress: Option<(Peer<RoleServer>, ProgressToken)>,
-}
-
-impl HostCall {
-    /// Tells a host that has asked for progress what the call waits for.
-    pub async fn report(&self, step: u32, message: String) {
-        if let Some((host, token)) = &self.progress {
-            let progress =
-                ProgressNotificationParam::new(token.clone(), step.into()).with_message(message);
-            if host.notify_progress(progress).await.is_err() {
-                self.cancelled.cancel();
-            }
-        }
-    }
 }
 
 /// A host's session, and the id of its request.
@@ -103,6 +84,7 @@ pub struct ProxyFront {
     calls: Arc<RunningCalls>,
     pub passes_resources: bool,
     pub passes_prompts: bool,
+    pub instructions: Option<String>,
 }
 
 impl ProxyFront {
@@ -113,17 +95,19 @@ impl ProxyFront {
             calls: Arc::default(),
             passes_resources: false,
             passes_prompts: false,
+            instructions: None,
         }
     }
 
-    /// Cancels all calls, and waits for those that must run to their end.
-    pub async fn finish(&self) {
+    /// Cancels all calls, waits for those that must run to their end, and ends the server.
+    pub async fn finish(&self) -> std::io::Result<()> {
         self.calls.cancel(|_| true);
         self.calls.tasks.close();
         self.calls.tasks.wait().await;
+        self.server.close().await
     }
 
-    fn server_if(&self, is_passed: bool) -> Result<&Peer<RoleClient>, ErrorData> {
+    async fn server_if(&self, is_passed: bool) -> Result<Peer<RoleClient>, ErrorData> {
         let denied = || {
             ErrorData::new(
                 rmcp::model::ErrorCode::METHOD_NOT_FOUND,
@@ -131,13 +115,24 @@ impl ProxyFront {
                 None,
             )
         };
+        if is_passed && self.server.is_doubtful() {
+            self.filter.tools().await?;
+        }
         is_passed.then(|| self.server.peer()).ok_or_else(denied)
     }
 
     /// Serves a host over standard input and output until it disconnects.
     pub async fn serve_pipes(self) -> Result<(), ConnectError> {
         let mut changes = self.server.changes();
-        let service = self.serve(numbers::stdio()).await?;
+        let ((input, output), calls) = (numbers::stdio(), Arc::clone(&self.calls));
+        // The library lets calls go on after the end of the input, but their host has gone.
+        let end = futures::stream::poll_fn(move |_| {
+            calls.cancel(|_| true);
+            std::task::Poll::Ready(None::<std::io::Result<Bytes>>)
+        });
+        let service = self
+            .serve((input.chain(StreamReader::new(end)), output))
+            .await?;
         let host = service.peer().clone();
         let announce = tokio::spawn(async move {
             while changes.changed().await.is_ok() && host.notify_tool_list_changed().await.is_ok() {
@@ -205,7 +200,9 @@ impl ServerHandler for ProxyFront {
             .build();
         capabilities.resources = self.passes_resources.then(Default::default);
         capabilities.prompts = self.passes_prompts.then(Default::default);
-        ServerConfig::new(capabilities).with_server_info(Implementation::new(
+        let mut config = ServerConfig::new(capabilities);
+        config.instructions.clone_from(&self.instructions);
+        config.with_server_info(Implementation::new(
             "aegis-proxy",
             env!("CARGO_PKG_VERSION"),
         ))
@@ -250,6 +247,7 @@ impl ServerHandler for ProxyFront {
                 .get_progress_token()
                 .map(|token| (context.peer, token)),
             cancelled,
+            reports: 0.into(),
         };
         // In a task of its own, a call can run to its end, whatever becomes of the host.
         let ended = self
@@ -286,10 +284,11 @@ impl ServerHandler for ProxyFront {
         _: RequestContext<RoleServer>,
     ) -> Result<ListResourcesResult, ErrorData> {
         let listed = self
-            .server_if(self.passes_resources)?
+            .server_if(self.passes_resources)
+            .await?
             .list_resources(page(request))
             .await
-            .map_err(passed_on)?;
+            .map_err(|error| self.server.failure(error))?;
         Ok(ListResourcesResult {
             next_cursor: listed.next_cursor,
             ..ListResourcesResult::with_all_items(listed.resources)
@@ -302,10 +301,11 @@ impl ServerHandler for ProxyFront {
         _: RequestContext<RoleServer>,
     ) -> Result<ListResourceTemplatesResult, ErrorData> {
         let listed = self
-            .server_if(self.passes_resources)?
+            .server_if(self.passes_resources)
+            .await?
             .list_resource_templates(page(request))
             .await
-            .map_err(passed_on)?;
+            .map_err(|error| self.server.failure(error))?;
         Ok(ListResourceTemplatesResult {
             next_cursor: listed.next_cursor,
             ..ListResourceTemplatesResult::with_all_items(listed.resource_templates)
@@ -318,9 +318,14 @@ impl ServerHandler for ProxyFront {
         _: RequestContext<RoleServer>,
     ) -> Result<ReadResourceResponse, ErrorData> {
         let read = self
-            .server_if(self.passes_resources)?
-            .read_resource(ReadResourceRequestParams::new(request.uri));
-        Ok(rmcp::model::ReadResourceResult::new(read.await.map_err(passed_on)?.contents).into())
+            .server_if(self.passes_resources)
+            .await?
+            .read_resource(ReadResourceRequestParams::new(request.uri))
+            .await;
+        Ok(rmcp::model::ReadResourceResult::new(
+            read.map_err(|error| self.server.failure(error))?.contents,
+        )
+        .into())
     }
 
     async fn list_prompts(
@@ -329,10 +334,11 @@ impl ServerHandler for ProxyFront {
         _: RequestContext<RoleServer>,
     ) -> Result<ListPromptsResult, ErrorData> {
         let listed = self
-            .server_if(self.passes_prompts)?
+            .server_if(self.passes_prompts)
+            .await?
             .list_prompts(page(request))
             .await
-            .map_err(passed_on)?;
+            .map_err(|error| self.server.failure(error))?;
         Ok(ListPromptsResult {
             next_cursor: listed.next_cursor,
             ..ListPromptsResult::with_all_items(listed.prompts)
@@ -349,10 +355,11 @@ impl ServerHandler for ProxyFront {
         numbers::refuse_wrapped(arguments).map_err(|why| ErrorData::invalid_params(why, None))?;
         wanted.arguments = request.arguments;
         let found = self
-            .server_if(self.passes_prompts)?
+            .server_if(self.passes_prompts)
+            .await?
             .get_prompt(wanted)
             .await
-            .map_err(passed_on)?;
+            .map_err(|error| self.server.failure(error))?;
         let mut prompt = rmcp::model::GetPromptResult::new(found.messages);
         prompt.description = found.description;
         Ok(prompt.into())

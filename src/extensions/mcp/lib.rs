@@ -4,7 +4,9 @@
 //! set of tools.
 
 mod common;
+pub mod connection;
 pub mod front;
+pub mod host_call;
 mod numbers;
 pub mod upstream;
 

@@ -1,194 +1,248 @@
-//! A connection to another MCP server. That server gets no roots, no sampling and no elicitation.
+//! The server behind a proxy. Only a list of its tools connects again, so no call reaches tools that nobody has checked.
 
-use std::error::Error;
-use std::process::Stdio;
-use std::sync::Arc;
+use std::io;
+use std::pin::pin;
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, PoisonError, RwLock};
 use std::time::Duration;
 
 use rmcp::model::{
-    CallToolRequestParams, CallToolResponse, CallToolResult, ContentBlock, ProtocolVersion,
-    SubscriptionFilter, Tool,
+    CallToolRequest, CallToolRequestParams, CallToolResult, ClientRequest, ContentBlock,
+    ServerResult, Tool,
 };
-use rmcp::service::{NotificationContext, RunningService};
-use rmcp::transport::streamable_http_client::StreamableHttpClientTransportConfig;
-use rmcp::transport::{IntoTransport, StreamableHttpClientTransport};
-use rmcp::{
-    ClientCacheConfig, ClientHandler, ClientLifecycleMode, ClientServiceExt as _, ErrorData, Peer,
-    RoleClient, ServiceError,
-};
+use rmcp::service::PeerRequestOptions;
+use rmcp::transport::streamable_http_client::StreamableHttpError;
+use rmcp::{ErrorData, Peer, RoleClient, ServiceError};
 use serde_json::{Map, Value};
-use tokio::process::{Child, Command};
-use tokio::sync::watch;
+use tokio::sync::{Mutex, broadcast, watch};
 use tokio::time::timeout;
 
+use crate::connection::{ConnectError, Connection, ServerNews, ServerTarget};
+use crate::host_call::HostCall;
 use crate::numbers;
 
 /// The most pages of a list of tools.
 const PAGES_MAX: usize = 100;
-/// A server may first have to download itself.
-const START_PATIENCE: Duration = Duration::from_secs(120);
 const LIST_PATIENCE: Duration = Duration::from_secs(30);
-
-pub type ConnectError = Box<dyn Error + Send + Sync>;
+/// A call whose host reads slowly misses older notices of progress.
+const PROGRESS_KEPT: usize = 256;
 
 pub struct UpstreamServer {
-    service: RunningService<RoleClient, ChangeListener>,
-    changes: watch::Receiver<u64>,
-    /// The process is killed when this is dropped.
-    process: Option<Child>,
+    connection: Mutex<(ServerTarget, Connection)>,
+    peer: RwLock<Peer<RoleClient>>,
+    news: ServerNews,
+    is_remote: bool,
+    has_failed: AtomicBool,
 }
 
-struct ChangeListener(watch::Sender<u64>);
+pub enum CallError {
+    /// The server does not know the session, and has not read the call.
+    SessionEnded,
+    Other(ErrorData),
+}
 
-impl ClientHandler for ChangeListener {
-    async fn on_tool_list_changed(&self, _: NotificationContext<RoleClient>) {
-        self.0.send_modify(|count| *count += 1);
+impl From<CallError> for ErrorData {
+    fn from(error: CallError) -> Self {
+        match error {
+            CallError::SessionEnded => {
+                Self::internal_error("Not run: the server has ended the session", None)
+            }
+            CallError::Other(error) => error,
+        }
     }
 }
 
 impl UpstreamServer {
-    /// Starts a server that speaks on its standard input and output.
-    pub async fn start(mut command: Command) -> Result<Arc<Self>, ConnectError> {
-        let mut process = command
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .kill_on_drop(true)
-            .spawn()?;
-        let pipes = process
-            .stdout
-            .take()
-            .map(numbers::wrapping)
-            .zip(process.stdin.take());
-        Self::connect(pipes.expect("both are pipes"), Some(process)).await
-    }
-
-    /// Connects to a server over HTTP. No request is redirected or repeated.
-    pub async fn at(url: &reqwest::Url, token: Option<&str>) -> Result<Arc<Self>, ConnectError> {
-        let mut http = reqwest::Client::builder()
-            .redirect(reqwest::redirect::Policy::none())
-            .retry(reqwest::retry::never());
-        if url.scheme() == "http" {
-            http = http.no_proxy().tls_certs_only([]);
-        }
-        let mut config = StreamableHttpClientTransportConfig::with_uri(url.as_str());
-        config.auth_header = token.map(str::to_owned);
-        config.reinit_on_expired_session = false;
-        Self::connect(
-            StreamableHttpClientTransport::with_client(http.build()?, config),
-            None,
-        )
-        .await
-    }
-
-    async fn connect<E: Error + Send + Sync + 'static, A>(
-        transport: impl IntoTransport<RoleClient, E, A>,
-        process: Option<Child>,
-    ) -> Result<Arc<Self>, ConnectError> {
-        let (changed, changes) = watch::channel(0);
-        let lifecycle = ClientLifecycleMode::Auto {
-            preferred_versions: vec![ProtocolVersion::LATEST],
-            legacy_version: Some(ProtocolVersion::LATEST_WITH_INITIALIZE),
+    pub async fn start(mut target: ServerTarget) -> Result<Arc<Self>, ConnectError> {
+        let news = ServerNews {
+            changes: watch::Sender::new(0),
+            progress: broadcast::Sender::new(PROGRESS_KEPT),
         };
-        let start = async {
-            let service = ChangeListener(changed.clone())
-                .serve_with_lifecycle(transport, lifecycle)
-                .await?;
-            subscribe(&service, changed).await?;
-            Ok::<_, ConnectError>(service)
-        };
-        let service = timeout(START_PATIENCE, start)
-            .await
-            .map_err(|_| "it does not answer")??;
-        // A cached list would hide that a tool has changed, or that the server is down.
-        service
-            .set_response_cache_config(ClientCacheConfig::disabled())
-            .await;
+        let connection = target.connect(&news).await?;
         Ok(Arc::new(Self {
-            service,
-            changes,
-            process,
+            peer: RwLock::new(connection.service.peer().clone()),
+            is_remote: matches!(target, ServerTarget::Http(..)),
+            connection: Mutex::new((target, connection)),
+            has_failed: AtomicBool::new(false),
+            news,
         }))
+    }
+
+    pub async fn close(&self) -> io::Result<()> {
+        self.connection.lock().await.1.close().await
     }
 
     /// Counts the changes of its tools that the server has announced.
     pub fn changes(&self) -> watch::Receiver<u64> {
-        let mut changes = self.changes.clone();
-        changes.mark_unchanged();
-        changes
+        self.news.changes.subscribe()
+    }
+
+    pub fn instructions(&self) -> Option<String> {
+        self.peer().peer_info()?.instructions.clone()
+    }
+
+    /// Returns true if the tools must be listed before the next request, since the connection may have ended.
+    pub fn is_doubtful(&self) -> bool {
+        self.has_failed.load(Ordering::SeqCst) || self.peer().is_transport_closed()
     }
 
     pub async fn tools(&self) -> Result<Vec<Tool>, ErrorData> {
-        let listed = timeout(
-            LIST_PATIENCE,
-            self.service.list_all_tools_with_max_pages(PAGES_MAX),
-        )
-        .await;
-        let listed = listed.unwrap_or(Err(ServiceError::Timeout {
-            timeout: LIST_PATIENCE,
-        }));
-        Ok(listed.map_err(passed_on)?.items)
+        let listed = match self.list().await {
+            Err(error) if self.needs_new_session(&error) => self.list_in_new_session().await,
+            listed => listed.map_err(passed_on),
+        };
+        self.has_failed.store(listed.is_err(), Ordering::SeqCst);
+        listed
     }
 
-    /// Sends a call once. Anything but a complete result is an error.
-    pub async fn call(
-        &self,
-        name: &str,
-        arguments: Map<String, Value>,
-    ) -> Result<CallToolResult, ErrorData> {
-        let call = CallToolRequestParams::new(name.to_owned()).with_arguments(arguments);
-        match self.service.call_tool_once(call).await.map_err(passed_on)? {
-            CallToolResponse::Complete(mut result) => {
-                // An older server leaves it out, but a newer host needs it.
-                result.result_type = CallToolResult::success(Vec::new()).result_type;
-                // The library parses answers over HTTP before their numbers can be wrapped.
-                let parsed = result
-                    .structured_content
-                    .as_ref()
-                    .filter(|_| self.process.is_none());
-                if parsed.is_some_and(numbers::may_be_rounded) {
-                    let warning =
-                        "The proxy may have rounded a large number in `structuredContent`.";
-                    result.content.push(ContentBlock::text(warning));
-                }
-                Ok(result)
-            }
-            _ => Err(ErrorData::internal_error(
-                "the server asks for more input, which the proxy does not pass on",
-                None,
-            )),
+    /// A server that is only slow may be busy with a call. Over HTTP, servers report a lost session in many ways.
+    const fn needs_new_session(&self, error: &ServiceError) -> bool {
+        match error {
+            ServiceError::TransportClosed | ServiceError::TransportSend(_) => true,
+            ServiceError::Timeout { .. } => false,
+            _ => self.is_remote,
         }
     }
 
-    pub(crate) fn peer(&self) -> &Peer<RoleClient> {
-        &self.service
+    async fn list(&self) -> Result<Vec<Tool>, ServiceError> {
+        let listed = timeout(
+            LIST_PATIENCE,
+            self.peer().list_all_tools_with_max_pages(PAGES_MAX),
+        )
+        .await;
+        Ok(listed
+            .unwrap_or(Err(ServiceError::Timeout {
+                timeout: LIST_PATIENCE,
+            }))?
+            .items)
     }
-}
 
-/// From 2026-07-28 on, a server announces changes only to a subscriber.
-async fn subscribe(
-    server: &Peer<RoleClient>,
-    changed: watch::Sender<u64>,
-) -> Result<(), ServiceError> {
-    let announces = server.peer_info().is_some_and(|info| {
-        let tools = info.capabilities.tools.as_ref();
-        info.protocol_version == ProtocolVersion::LATEST
-            && tools.and_then(|it| it.list_changed) == Some(true)
-    });
-    if announces {
-        let mut news = server
-            .listen(SubscriptionFilter::builder().tools_list_changed().build())
-            .await?;
-        tokio::spawn(async move {
-            while let Ok(Some(_)) = news.next().await {
-                changed.send_modify(|count| *count += 1);
+    async fn list_in_new_session(&self) -> Result<Vec<Tool>, ErrorData> {
+        let (target, connection) = &mut *self.connection.lock().await;
+        // Another call may have connected in the meantime.
+        match self.list().await {
+            Err(error) if self.needs_new_session(&error) => {
+                self.has_failed.store(true, Ordering::SeqCst)
             }
-        });
+            listed => return listed.map_err(passed_on),
+        }
+        let connected = async {
+            connection.close().await?;
+            target.connect(&self.news).await
+        };
+        *connection = connected
+            .await
+            .map_err(|error| ErrorData::internal_error(error.to_string(), None))?;
+        *self.peer.write().unwrap_or_else(PoisonError::into_inner) =
+            connection.service.peer().clone();
+        self.list().await.map_err(passed_on)
     }
-    Ok(())
+
+    /// Sends a call once, and passes its progress on. Anything but a complete result is an error.
+    pub async fn call(
+        &self,
+        host: &HostCall,
+        arguments: Map<String, Value>,
+        cancelled: impl Future<Output = ()>,
+    ) -> Result<CallToolResult, CallError> {
+        let other = |why: String| CallError::Other(ErrorData::internal_error(why, None));
+        let answer = self.send(host, arguments, cancelled).await;
+        let mut result = match answer.inspect_err(|_| self.has_failed.store(true, Ordering::SeqCst))
+        {
+            Ok(ServerResult::CallToolResult(result)) => result,
+            Ok(ServerResult::InputRequiredResult(_) | ServerResult::CreateTaskResult(_)) => {
+                return Err(other(
+                    "the server asks for more input, which the proxy does not pass on".to_owned(),
+                ));
+            }
+            Ok(ServerResult::EmptyResult(_) | ServerResult::TaskAckResult(_)) => {
+                CallToolResult::default()
+            }
+            Ok(_) => {
+                return Err(other(
+                    "the call may have run, but the server's answer is no result of a tool"
+                        .to_owned(),
+                ));
+            }
+            Err(ServiceError::McpError(error)) => return Err(CallError::Other(error)),
+            Err(ServiceError::TransportSend(sent))
+                if matches!(
+                    sent.error.downcast_ref(),
+                    Some(StreamableHttpError::<reqwest::Error>::SessionExpired)
+                ) =>
+            {
+                return Err(CallError::SessionEnded);
+            }
+            Err(error) => {
+                return Err(other(format!(
+                    "the call may have run, but the server behind the proxy does not answer: {error}"
+                )));
+            }
+        };
+        // An older server leaves it out, but a newer host needs it.
+        result.result_type = CallToolResult::success(Vec::new()).result_type;
+        // The library parses answers over HTTP before their numbers can be wrapped.
+        if self.is_remote
+            && result
+                .structured_content
+                .as_ref()
+                .is_some_and(numbers::may_be_rounded)
+        {
+            result.content.push(ContentBlock::text(
+                "The proxy may have rounded a large number in `structuredContent`.",
+            ));
+        }
+        Ok(result)
+    }
+
+    async fn send(
+        &self,
+        host: &HostCall,
+        arguments: Map<String, Value>,
+        cancelled: impl Future<Output = ()>,
+    ) -> Result<ServerResult, ServiceError> {
+        let call = CallToolRequestParams::new(host.name.clone()).with_arguments(arguments);
+        let request = ClientRequest::CallToolRequest(CallToolRequest::new(call));
+        let (mut progress, mut cancelled) = (self.news.progress.subscribe(), pin!(cancelled));
+        if host.cancelled.is_cancelled() {
+            return Err(ServiceError::McpError(ErrorData::internal_error(
+                "Not run: the call was cancelled",
+                None,
+            )));
+        }
+        let mut sent = self
+            .peer()
+            .send_cancellable_request(request, PeerRequestOptions::no_options())
+            .await?;
+        loop {
+            tokio::select! {
+                answer = &mut sent.rx => return answer.unwrap_or(Err(ServiceError::TransportClosed)),
+                () = &mut cancelled => break,
+                news = progress.recv() => if let Some(news) = news.ok().filter(|it| it.progress_token == sent.progress_token) {
+                    host.pass_on(news).await;
+                },
+            }
+        }
+        sent.cancel(None).await?;
+        Err(ServiceError::Cancelled { reason: None })
+    }
+
+    pub(crate) fn peer(&self) -> Peer<RoleClient> {
+        self.peer
+            .read()
+            .unwrap_or_else(PoisonError::into_inner)
+            .clone()
+    }
+
+    /// Like [`passed_on`], and has the connection checked before the next request.
+    pub(crate) fn failure(&self, error: ServiceError) -> ErrorData {
+        self.has_failed.store(true, Ordering::SeqCst);
+        passed_on(error)
+    }
 }
 
 /// The server's own errors reach the host unchanged.
-pub(crate) fn passed_on(error: ServiceError) -> ErrorData {
+fn passed_on(error: ServiceError) -> ErrorData {
     match error {
         ServiceError::McpError(error) => error,
         error => ErrorData::internal_error(

@@ -2,6 +2,7 @@
 
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::plain;
+use aegis_explain::action::parse_fields;
 use aegis_explain::approval::shown;
 use aegis_explain::time::local;
 use serde_json::value::to_raw_value;
@@ -129,7 +130,7 @@ impl Notice {
 /// An approval as text, with its long parts shortened.
 fn summary(approval: &ApprovalDetails) -> String {
     let (chars, lines) = WORDS_MAX;
-    let action = approval.action_fields();
+    let action = parse_fields(approval.action.get());
     let action = action.and_then(|fields| to_raw_value(&brief(&fields)));
     shown(&ApprovalDetails {
         title: shortened(&approval.title, chars, lines),

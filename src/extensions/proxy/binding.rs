@@ -2,10 +2,12 @@
 
 use aegis_client::proposing::canonical;
 use aegis_crypto::{Digest, SecretKey};
+use aegis_mcp::Tool;
 use serde_json::{Map, Value, json};
 
 use crate::error::{ProxyError, denied};
-use crate::policy::{CallTerms, ProxyPolicy};
+use crate::policy::{CallTerms, ProxyPolicy, definition};
+use crate::schema::{Misfits, ToolSchema};
 
 /// JSON readers agree on whole numbers up to this one.
 const EXACT_MAX: f64 = 9_007_199_254_740_991.0;
@@ -56,11 +58,12 @@ fn misshapen<'p>(arguments: &Value, pointer: &'p str) -> Option<&'p str> {
 impl BoundCall {
     pub(crate) fn new(
         policy: &ProxyPolicy,
-        (tool, definition): (&str, Digest),
+        tool: &Tool,
         terms: &CallTerms,
         arguments: Map<String, Value>,
         key: &SecretKey,
     ) -> Result<Self, ProxyError> {
+        let (schema, definition, tool) = (ToolSchema::of(tool), definition(tool), &*tool.name);
         let (mut shown, mut hidden) = (Value::Object(arguments.clone()), Map::new());
         if inexact(&shown).is_some() {
             return Err(denied(
@@ -83,9 +86,23 @@ impl BoundCall {
                 json!(keyed(key, "variable", &json!([name, value]))),
             );
         }
+        let Misfits { missing, unknown } = schema.misfits(&shown);
+        if !missing.is_empty() {
+            return Err(denied(format_args!(
+                "these required arguments are missing: {}",
+                missing.join(", ")
+            )));
+        }
         let mut action = json!({
             "server": policy.server, "runs": policy.address.shown(), "tool": tool, "definition": definition, "arguments": shown,
         });
+        if !unknown.is_empty() {
+            // In capitals, it sorts before the arguments.
+            action["WARNING"] = json!(format!(
+                "The tool's schema lacks these arguments, so the server may ignore them: {}",
+                unknown.join(", ")
+            ));
+        }
         if !hidden.is_empty() {
             action["hidden"] = hidden.into();
         }
@@ -147,7 +164,7 @@ mod tests {
         let arguments = serde_json::from_value(arguments).unwrap();
         BoundCall::new(
             &policy,
-            (tool, Digest::ZERO),
+            &Tool::new(tool.to_owned(), "", Map::new()),
             &terms,
             arguments,
             &SecretKey::from_seed(&[1; 32]),

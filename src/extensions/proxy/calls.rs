@@ -5,7 +5,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use aegis_ledger::ProposalNo;
-use aegis_mcp::{CallToolResult, ErrorData};
+use aegis_mcp::{CallToolResult, ErrorData, said};
+use jiff::Timestamp;
 use tokio::time::Instant;
 
 use crate::error::{ProxyError, denied};
@@ -26,8 +27,34 @@ pub(crate) struct CallMemory {
 
 pub(crate) struct FinishedCall {
     pub(crate) answer: ToolAnswer,
+    pub(crate) request: ProposalNo,
+    pub(crate) time: Timestamp,
     pub(crate) at: Instant,
     pub(crate) is_delivered: bool,
+}
+
+impl FinishedCall {
+    fn repeated(&self) -> ToolAnswer {
+        let (request, time) = (self.request, self.time.strftime("%FT%TZ"));
+        let note = format!(
+            "Not run again. This is the result of an earlier call with the same arguments, {request}, which ended at {time}."
+        );
+        let mut result = self.answer.clone().map_err(|error| ErrorData {
+            message: format!("{} {note}", error.message).into(),
+            ..error
+        })?;
+        // Some hosts read only the structured result of a success, and would drop the note.
+        if let Some(structured) = result.structured_content.take() {
+            result.is_error = Some(true);
+            if result.content.is_empty() {
+                result.content = said(&structured.to_string()).content;
+            }
+            result.content.splice(..0, said(&note).content);
+        } else {
+            result.content.extend(said(&note).content);
+        }
+        Ok(result)
+    }
 }
 
 impl CallMemory {
@@ -38,7 +65,7 @@ impl CallMemory {
             .as_mut()
             .filter(|last| last.at > began || !last.is_delivered)?;
         last.is_delivered = true;
-        Some(last.answer.clone())
+        Some(last.repeated())
     }
 
     fn is_needed(&self) -> bool {

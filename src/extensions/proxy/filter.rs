@@ -3,8 +3,9 @@
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use aegis_mcp::front::{HostCall, ProxyFront, ToolFilter};
-use aegis_mcp::upstream::UpstreamServer;
+use aegis_mcp::front::{ProxyFront, ToolFilter};
+use aegis_mcp::host_call::HostCall;
+use aegis_mcp::upstream::{CallError, UpstreamServer};
 use aegis_mcp::{CallToolResult, ErrorData, Tool, failed, said};
 use futures::FutureExt as _;
 use futures::future::BoxFuture;
@@ -15,11 +16,8 @@ use crate::binding::BoundCall;
 use crate::calls::{CallMemories, ToolAnswer};
 use crate::error::{ProxyError, denied};
 use crate::guard::GuardedCall;
-use crate::policy::{CallTerms, ProxyPolicy, ToolAccess, definition};
+use crate::policy::{CallTerms, ProxyPolicy, ToolAccess};
 use crate::requests::ProxyAgent;
-
-/// The tool that the proxy adds.
-const WITHDRAW: &str = "aegis_withdraw";
 
 pub struct GuardedServer {
     pub policy: ProxyPolicy,
@@ -45,6 +43,9 @@ impl GuardedServer {
         let server = self.policy.address.connect().await?;
         let (passes_resources, passes_prompts) =
             (self.policy.passes_resources, self.policy.passes_prompts);
+        let instructions = server
+            .instructions()
+            .filter(|_| self.policy.passes_instructions);
         let filter = PolicyFilter {
             guarded: self,
             server: Arc::clone(&server),
@@ -56,6 +57,7 @@ impl GuardedServer {
         }
         let mut front = ProxyFront::new(Arc::new(filter), server);
         (front.passes_resources, front.passes_prompts) = (passes_resources, passes_prompts);
+        front.instructions = instructions;
         Ok(front)
     }
 }
@@ -75,12 +77,14 @@ impl PolicyFilter {
 
     fn is_known_as_allowed(&self, name: &str) -> bool {
         let (changes, names) = &*self.allowed.lock().unwrap_or_else(PoisonError::into_inner);
-        *changes == *self.server.changes().borrow() && names.iter().any(|allowed| allowed == name)
+        !self.server.is_doubtful()
+            && *changes == *self.server.changes().borrow()
+            && names.iter().any(|allowed| allowed == name)
     }
 
     async fn answer(&self, mut host: HostCall) -> Result<ToolAnswer, ProxyError> {
         let began = Instant::now();
-        if host.name == WITHDRAW {
+        if host.name == self.guarded.policy.withdraw_tool {
             let id = host
                 .arguments
                 .get("id")
@@ -91,27 +95,34 @@ impl PolicyFilter {
                 .await?;
             return Ok(Ok(said("The request is withdrawn.")));
         }
-        if !self.is_known_as_allowed(&host.name) {
-            let tools = self.listed().await?;
-            let tool = tools.iter().find(|tool| tool.name == host.name);
-            match tool.map(|tool| (tool, self.guarded.policy.access(tool))) {
-                Some((_, ToolAccess::Allowed)) => {}
-                Some((tool, ToolAccess::Guarded(terms))) => {
-                    return self.guard(&mut host, tool, terms, began).await;
-                }
-                _ => {
-                    return Ok(Err(ErrorData::invalid_params(
-                        format!("the proxy offers no tool {}", host.name),
-                        None,
-                    )));
+        // A call that the server has not read is sent once more, in a new session.
+        for _ in 0..2 {
+            if !self.is_known_as_allowed(&host.name) {
+                let tools = self.listed().await?;
+                let tool = tools.iter().find(|tool| tool.name == host.name);
+                match tool.map(|tool| (tool, self.guarded.policy.access(tool))) {
+                    Some((_, ToolAccess::Allowed)) => {}
+                    Some((tool, ToolAccess::Guarded(terms))) => {
+                        return self.guard(&mut host, tool, terms, began).await;
+                    }
+                    _ => {
+                        return Ok(Err(ErrorData::invalid_params(
+                            format!("the proxy offers no tool {}", host.name),
+                            None,
+                        )));
+                    }
                 }
             }
+            match self
+                .server
+                .call(&host, host.arguments.clone(), host.cancelled.cancelled())
+                .await
+            {
+                Err(CallError::SessionEnded) => {}
+                answer => return Ok(answer.map_err(Into::into)),
+            }
         }
-        let answer = host
-            .cancelled
-            .run_until_cancelled(self.server.call(&host.name, host.arguments))
-            .await;
-        answer.ok_or_else(|| denied("the call was cancelled"))
+        Ok(Err(CallError::SessionEnded.into()))
     }
 
     async fn guard(
@@ -129,13 +140,7 @@ impl PolicyFilter {
             ..
         } = &self.guarded;
         let arguments = std::mem::take(&mut host.arguments);
-        let call = BoundCall::new(
-            policy,
-            (&tool.name, definition(tool)),
-            terms,
-            arguments,
-            &agent.key,
-        )?;
+        let call = BoundCall::new(policy, tool, terms, arguments, &agent.key)?;
         let memory = self.memories.of(&call.fingerprint)?;
         GuardedCall {
             agent,
@@ -158,13 +163,14 @@ impl ToolFilter for PolicyFilter {
             let mut tools = self.listed().await?;
             let access = |tool: &Tool| self.guarded.policy.access(tool);
             tools.retain(|tool| {
-                tool.name != WITHDRAW && !matches!(access(tool), ToolAccess::Denied)
+                tool.name != self.guarded.policy.withdraw_tool
+                    && !matches!(access(tool), ToolAccess::Denied)
             });
             if tools
                 .iter()
                 .any(|tool| matches!(access(tool), ToolAccess::Guarded(_)))
             {
-                tools.push(withdrawal());
+                tools.push(withdrawal(self.guarded.policy.withdraw_tool.clone()));
             }
             Ok(tools)
         }
@@ -185,7 +191,7 @@ impl ToolFilter for PolicyFilter {
     }
 }
 
-fn withdrawal() -> Tool {
+fn withdrawal(name: String) -> Tool {
     let schema = json!({
         "type": "object",
         "properties": {"id": {"type": "string", "description": "The request, like prop_17"}},
@@ -193,7 +199,7 @@ fn withdrawal() -> Tool {
     });
     let schema = schema.as_object().cloned().unwrap_or_default();
     Tool::new(
-        WITHDRAW,
+        name,
         "Withdraw a request for approval that one of your calls has made, if you no longer need the call.",
         schema,
     )

@@ -1,6 +1,6 @@
 //! The way of a guarded call: it finds or makes its request, waits, uses the approval, and runs.
 //!
-//! Until the use, the host can cancel the call, and the request stays open. From then on, the call runs to its end.
+//! Until the use, the host can cancel the call, and the request stays open. A call that was sent to the server runs to its end.
 
 use std::time::Duration;
 
@@ -10,9 +10,9 @@ use aegis_crypto::Digest;
 use aegis_explain::approval::ApprovalEnding;
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, ProposalNo};
-use aegis_mcp::front::HostCall;
+use aegis_mcp::host_call::HostCall;
 use aegis_mcp::upstream::UpstreamServer;
-use aegis_mcp::{UNTRUSTED, failed};
+use aegis_mcp::{ErrorData, UNTRUSTED, failed};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 use tokio::sync::Mutex;
@@ -32,6 +32,7 @@ const ATTEMPTS_MAX: u32 = 50;
 const REPORT_PATIENCE: Duration = Duration::from_secs(2);
 /// With these codes, an approval can never be used: after a restore, an approver's removal, or `use_until`.
 const VOID: [&str; 2] = ["policy_violation", "too_late"];
+const COME_BACK_LATER: &str = " People can take many minutes. Tell the user, and end your turn. When the user says that it is approved, call again with the same arguments.";
 const NEWS_WAIT: Duration = Duration::from_secs(1);
 
 pub(crate) struct GuardedCall<'g> {
@@ -92,15 +93,12 @@ impl GuardedCall<'_> {
         };
         let (client, id) = (&self.agent.client, request.id);
         let mut approval = client.approval(id).await?.value;
-        for step in 1.. {
-            if approval.status != ApprovalStatus::Pending {
-                break;
-            }
+        while approval.status == ApprovalStatus::Pending {
             let waits = format!(
                 "{id} waits for {}.",
                 Vec::from_iter(approval.awaits.iter().map(AgentId::as_str)).join(", ")
             );
-            self.host.report(step, waits.clone()).await;
+            self.host.report(waits.clone()).await;
             let news = async {
                 let earliest = Instant::now() + NEWS_WAIT / 2;
                 let changed = client.approval_on_change(id, NEWS_WAIT).await;
@@ -115,7 +113,7 @@ impl GuardedCall<'_> {
             };
             match timeout_at(self.began + self.wait, news).await {
                 Ok(changed) => approval = changed?.value,
-                Err(_) => return Ok(not_run(waits + " Call again with the same arguments.")),
+                Err(_) => return Ok(not_run(waits + COME_BACK_LATER)),
             }
         }
         Ok(match approval.status.known() {
@@ -235,10 +233,19 @@ impl GuardedCall<'_> {
                 return Ok(None);
             }
         }
+        if self.host.cancelled.is_cancelled() {
+            memory.told = Some((id, Instant::now()));
+            return Err(denied("the call was cancelled"));
+        }
         let answer = self
             .server
-            .call(&self.call.tool, self.call.arguments.clone())
+            .call(
+                self.host,
+                self.call.arguments.clone(),
+                std::future::pending(),
+            )
             .await;
+        let answer = answer.map_err(ErrorData::from);
         let has_succeeded = answer
             .as_ref()
             .is_ok_and(|result| result.is_error != Some(true));
@@ -251,6 +258,8 @@ impl GuardedCall<'_> {
         let is_delivered = !self.host.cancelled.is_cancelled();
         memory.last = Some(FinishedCall {
             answer: answer.clone(),
+            request: id,
+            time: Timestamp::now(),
             at: Instant::now(),
             is_delivered,
         });

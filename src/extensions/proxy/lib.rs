@@ -14,11 +14,12 @@ mod guard;
 mod listen;
 mod policy;
 mod requests;
+mod schema;
 mod server;
 
 pub use error::ProxyError;
 pub use filter::GuardedServer;
 pub use listen::listen;
-pub use policy::{ProxyPolicy, first_policy};
+pub use policy::{ProxyPolicy, policy_for};
 pub use requests::ProxyAgent;
 pub use server::ServerAddress;

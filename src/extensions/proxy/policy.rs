@@ -1,7 +1,6 @@
 //! The file that says which tools are allowed, and who approves calls of the others.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
 
 use aegis_crypto::Digest;
@@ -12,10 +11,12 @@ use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use crate::error::{ProxyError, denied};
+use crate::schema::{ToolSchema, pointer_to};
 use crate::server::ServerAddress;
 
 /// The default time that approvers have to answer, in seconds.
 const WITHIN_S: u32 = 1_800;
+const WITHDRAW: &str = "aegis_withdraw";
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -30,6 +31,11 @@ struct PolicyFile {
     resources: bool,
     #[serde(default)]
     prompts: bool,
+    #[serde(default)]
+    instructions: bool,
+    #[serde(default)]
+    has_no_secret: bool,
+    withdraw_tool: Option<String>,
     others: Option<ToolEntry>,
     #[serde(default)]
     tools: BTreeMap<String, ToolEntry>,
@@ -53,6 +59,9 @@ pub struct ProxyPolicy {
     pub address: ServerAddress,
     pub passes_resources: bool,
     pub passes_prompts: bool,
+    pub(crate) passes_instructions: bool,
+    /// The name of the tool that the proxy adds.
+    pub(crate) withdraw_tool: String,
     tools: BTreeMap<String, ToolRule>,
     others: Option<ToolRule>,
 }
@@ -100,6 +109,9 @@ impl ProxyPolicy {
                 ));
             }
         };
+        if !file.has_no_secret {
+            address.check_for_secrets()?;
+        }
         let rule = |place: &str, entry: ToolEntry| {
             entry
                 .into_rule()
@@ -123,6 +135,8 @@ impl ProxyPolicy {
             address,
             passes_resources: file.resources,
             passes_prompts: file.prompts,
+            passes_instructions: file.instructions,
+            withdraw_tool: file.withdraw_tool.unwrap_or_else(|| WITHDRAW.to_owned()),
             tools: tools.collect::<Result<_, ProxyError>>()?,
             others,
         })
@@ -162,21 +176,43 @@ impl ProxyPolicy {
                 )
             })
         };
-        self.tools.iter().filter_map(mismatch).collect()
+        let mut found = Vec::from_iter(self.tools.iter().filter_map(mismatch));
+        let rules = self
+            .tools
+            .iter()
+            .map(|(name, rule)| (Some(name.as_str()), rule));
+        for (name, rule) in rules.chain(self.others.iter().map(|rule| (None, rule))) {
+            let tools = tools
+                .iter()
+                .filter(|tool| name.is_none_or(|name| tool.name == name));
+            let is_known = |pointer: &&String| {
+                tools
+                    .clone()
+                    .any(|tool| match ToolSchema::of(tool).has(pointer) {
+                        Some(has) => has || name.is_some(),
+                        None => false,
+                    })
+            };
+            let unchecked = rule.secrets().iter().filter(|it| !is_known(it));
+            found.extend(unchecked.map(|it| format!("no schema has an argument for the secret {it:?}; if it is misspelt, approvers see the value")));
+        }
+        found
     }
 }
 
 impl ToolRule {
     /// Returns a secret for which the tool's schema has no argument. A typing error would show the value to everybody.
     fn unknown_secret(&self, tool: &Tool) -> Option<&String> {
-        let ToolAccess::Guarded(terms) = &self.access else {
-            return None;
-        };
-        let known = tool.input_schema.get("properties")?;
-        terms.secret.iter().find(|pointer| {
-            let end = pointer[1..].find('/').map_or(pointer.len(), |at| at + 1);
-            known.pointer(&pointer[..end]).is_none()
-        })
+        self.secrets()
+            .iter()
+            .find(|pointer| ToolSchema::of(tool).has(pointer) == Some(false))
+    }
+
+    fn secrets(&self) -> &[String] {
+        match &self.access {
+            ToolAccess::Guarded(terms) => &terms.secret,
+            _ => &[],
+        }
     }
 }
 
@@ -184,14 +220,18 @@ impl ToolEntry {
     fn into_rule(self) -> Result<ToolRule, &'static str> {
         let named = u32::try_from(BTreeSet::from_iter(&self.of).len()).unwrap_or(u32::MAX);
         let is_plain = self.need.is_none() && self.within_s.is_none() && self.secret.is_empty();
-        if self.secret.iter().any(|pointer| !pointer.starts_with('/')) {
-            return Err("each `secret` is a JSON pointer, like \"/token\"");
-        }
+        let pointer = |name: String| {
+            if name.starts_with('/') {
+                name
+            } else {
+                pointer_to(&name)
+            }
+        };
         let guarded = |approvers| {
             ToolAccess::Guarded(CallTerms {
                 approvers,
                 within_s: self.within_s.unwrap_or(WITHIN_S),
-                secret: self.secret,
+                secret: self.secret.into_iter().map(pointer).collect(),
             })
         };
         let access = match (self.allow, self.rule, self.need.unwrap_or(named)) {
@@ -229,29 +269,44 @@ pub(crate) fn definition(tool: &Tool) -> Digest {
     Digest::of(parse_inexactly(&text).map_or(text, |parts| parts.to_string()))
 }
 
-/// Writes a policy in which one of these approvers must approve each call of each tool.
+/// Writes a policy without tools.
 #[must_use]
-pub fn first_policy(command: &[String], tools: &[Tool], approvers: &[AgentId]) -> String {
-    let text = |text: &str| toml::Value::from(text.replace(char::is_control, " ")).to_string();
+pub fn policy_for(command: &[String]) -> String {
     let program = command
         .first()
-        .and_then(|program| Path::new(program).file_name())
-        .unwrap_or_default();
-    let of = toml::Value::from(Vec::from_iter(approvers.iter().map(AgentId::as_str)));
-    let mut policy = format!(
-        "# To let a tool pass without an approval, replace its `of` and `need` with `allow = true`.\nserver = {}\ncommand = {}\n",
-        text(&program.to_string_lossy()),
-        toml::Value::from(command.to_vec()),
-    );
-    for tool in tools {
-        let (name, definition) = (text(&tool.name), definition(tool));
-        write!(
-            policy,
-            "\n[tools.{name}]\nof = {of}\nneed = 1\ndefinition = \"{definition}\"\n"
-        )
-        .expect("writing to a string cannot fail");
+        .and_then(|program| Path::new(program).file_name());
+    let server = toml::Value::from(&*program.unwrap_or_default().to_string_lossy());
+    format!(
+        "server = {server}\ncommand = {}\n",
+        toml::Value::from(command.to_vec())
+    )
+}
+
+impl ProxyPolicy {
+    /// Adds the tools that are missing to this policy's text. One of these approvers must approve each of their calls.
+    #[must_use]
+    pub fn completed(&self, text: &str, tools: &[Tool], approvers: &[AgentId]) -> String {
+        let mut policy = format!("{}\n", text.trim_start_matches('\u{feff}').trim_end());
+        if self.tools.is_empty() && !policy.contains("withdraw_tool") {
+            // Frameworks refuse two servers that have a tool of the same name.
+            let suffix = Digest::of(self.address.shown().to_string()).to_string();
+            policy = format!(
+                "# To let a tool pass without an approval, replace its `of` and `need` with `allow = true`.\n\
+                 withdraw_tool = \"{WITHDRAW}_{suffix:.6}\"\n{policy}"
+            );
+        }
+        let of = toml::Value::from(Vec::from_iter(approvers.iter().map(AgentId::as_str)));
+        for tool in tools {
+            let name = tool.name.replace(char::is_control, " ");
+            if !self.tools.contains_key(&name) {
+                let (name, definition) = (toml::Value::from(name), definition(tool));
+                policy += &format!(
+                    "\n[tools.{name}]\nof = {of}\nneed = 1\ndefinition = \"{definition}\"\n"
+                );
+            }
+        }
+        policy
     }
-    policy
 }
 
 #[cfg(test)]
@@ -269,12 +324,14 @@ mod tests {
     #[test]
     fn a_first_policy_guards_the_tools_as_they_are_and_denies_all_others() {
         let tools = [tool("write", "Writes"), tool("a\"]\nallow = true", "")];
-        let policy = parse(&first_policy(
-            &["/bin/files".to_owned()],
-            &tools,
-            &["ann".parse().unwrap()],
-        ))
-        .unwrap();
+        let head = policy_for(&["/bin/files".to_owned()]);
+        let completed = |text: &str| {
+            parse(text)
+                .unwrap()
+                .completed(text, &tools, &["ann".parse().unwrap()])
+        };
+        let policy = parse(&completed(&completed(&head))).unwrap();
+        assert_ne!(policy.withdraw_tool, WITHDRAW);
         assert!(matches!(policy.access(&tools[0]), ToolAccess::Guarded(_)));
         for other in [
             tool("write", "Writes, and mails it"),
@@ -289,6 +346,16 @@ mod tests {
                 .concat()
                 .contains("\"write\" has changed")
         );
+    }
+
+    #[test]
+    fn a_false_alarm_can_be_overridden() {
+        for rest in [
+            "command = ['x', '--max-tokens', '1000']",
+            "command = ['x', '--sort-key', 'id']\nhas_no_secret = true",
+        ] {
+            parse(&format!("server = 's'\n{rest}")).unwrap();
+        }
     }
 
     #[test]
@@ -312,8 +379,8 @@ mod tests {
                 "give either",
             ),
             (
-                "command = ['x']\n[tools.a]\nof = ['ann']\nsecret = ['token']",
-                "JSON pointer",
+                "command = ['x', '--header', 'Authorization: Bearer hunter2']",
+                "seems to contain a password",
             ),
             ("command = ['x']\nothers = { allow = true }", "cannot allow"),
             (

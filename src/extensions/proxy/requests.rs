@@ -24,6 +24,7 @@ use crate::policy::CallApprovers;
 const USABLE: SignedDuration = SignedDuration::from_hours(1);
 /// The cluster remembers a `jti` for a day, so requests are looked for somewhat longer.
 const REMEMBERED: SignedDuration = SignedDuration::from_hours(26);
+const FORGED_MAX: usize = 20;
 const RECEIPT_PATIENCE: Duration = Duration::from_secs(30);
 
 /// The agent in whose name the proxy asks.
@@ -100,11 +101,16 @@ impl ProxyAgent {
         };
         let since =
             Timestamp::now() - REMEMBERED - SignedDuration::from_secs(call.terms.within_s.into());
-        for listed in self
-            .client
-            .requests_of(&self.id, since, usize::MAX, fits)
-            .await?
-        {
+        let mut forged = Vec::new();
+        while forged.len() < FORGED_MAX {
+            let fits = |it: &Proposal| fits(it) && !forged.contains(&*it.proposal_id);
+            let Some(listed) = self
+                .client
+                .named_request(&self.id, &call.fingerprint, since, fits)
+                .await?
+            else {
+                return Ok(None);
+            };
             // The list is the node's word. Only the document, whose digest the receipt names, says what is approved.
             let id = *listed.proposal_id;
             let document = self.client.document(id).await?.body;
@@ -118,8 +124,11 @@ impl ProxyAgent {
                     closed_at,
                 }));
             }
+            forged.push(id);
         }
-        Ok(None)
+        Err(denied(
+            "another program has made too many copies of this request",
+        ))
     }
 
     /// Asks the approvers. Returns `None` if the `jti` is taken, for example by another proxy that was faster.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use aegis_files::secret;
 use aegis_gate::{Environment, secret_arguments};
+use aegis_mcp::connection::ServerTarget;
 use aegis_mcp::upstream::UpstreamServer;
 use serde_json::{Value, json};
 use tokio::process::Command;
@@ -27,19 +28,13 @@ pub enum ServerAddress {
 
 impl ServerAddress {
     /// The program gets a few usual variables, and these.
-    pub fn program(
+    pub(crate) fn program(
         command: Vec<String>,
         folder: &Path,
         variables: Vec<String>,
     ) -> Result<Self, ProxyError> {
         if command.is_empty() {
             return Err(denied("the server's command is empty"));
-        }
-        if let Some(at) = secret_arguments(&command).first() {
-            return Err(denied(format_args!(
-                "word {at} of the server's command seems to contain a password, which approvers would see; pass it in a \
-                 variable, and name that under `env`"
-            )));
         }
         if let Some(name) = variables.iter().find(|name| name.starts_with("AEGIS_")) {
             return Err(denied(format_args!("the server must not get {name}")));
@@ -55,19 +50,34 @@ impl ServerAddress {
 
     pub(crate) fn http(url: &str, token_file: Option<PathBuf>) -> Result<Self, ProxyError> {
         let url = Url::parse(url).map_err(|error| denied(format_args!("`url`: {error}")))?;
-        let pairs: Vec<_> = url
-            .query_pairs()
-            .map(|(name, value)| format!("{name}={value}"))
-            .collect();
-        if !url.username().is_empty()
-            || url.password().is_some()
-            || !secret_arguments(&pairs).is_empty()
-        {
-            return Err(denied(
-                "`url` seems to contain a password, which approvers would see; use `token_file`",
-            ));
-        }
         Ok(Self::Http { url, token_file })
+    }
+
+    pub(crate) fn check_for_secrets(&self) -> Result<(), ProxyError> {
+        let found = match self {
+            Self::Program { command, .. } => secret_arguments(command).first().map(|at| {
+                (
+                    format!("word {at} of the server's command"),
+                    "pass it in a variable, and name that under `env`",
+                )
+            }),
+            Self::Http { url, .. } => {
+                let pairs = Vec::from_iter(
+                    url.query_pairs()
+                        .map(|(name, value)| format!("{name}={value}")),
+                );
+                let has_one = !url.username().is_empty()
+                    || url.password().is_some()
+                    || !secret_arguments(&pairs).is_empty();
+                has_one.then(|| ("`url`".to_owned(), "use `token_file`"))
+            }
+        };
+        found.map_or(Ok(()), |(place, advice)| {
+            Err(denied(format_args!(
+                "{place} seems to contain a password, which approvers would see; {advice}. If it is none, put \
+                 `has_no_secret = true` into the policy"
+            )))
+        })
     }
 
     /// What approvers see of the server. It never contains a secret, nor anything that the server says about itself.
@@ -96,14 +106,14 @@ impl ServerAddress {
     }
 
     pub async fn connect(&self) -> Result<Arc<UpstreamServer>, ProxyError> {
-        let connected = match self {
+        let target = match self {
             Self::Http { url, token_file } => {
                 let token = token_file
                     .as_deref()
                     .map(secret::read)
                     .transpose()
                     .map_err(denied)?;
-                UpstreamServer::at(url, token.as_deref().map(|token| token.trim())).await
+                ServerTarget::Http(url.clone(), token)
             }
             Self::Program {
                 command,
@@ -117,9 +127,11 @@ impl ServerAddress {
                     .current_dir(folder)
                     .env_clear()
                     .envs(environment.all());
-                UpstreamServer::start(program).await
+                ServerTarget::Program(Box::new(program))
             }
         };
-        connected.map_err(|error| ProxyError::Server(error.to_string()))
+        UpstreamServer::start(target)
+            .await
+            .map_err(|error| ProxyError::Server(error.to_string()))
     }
 }

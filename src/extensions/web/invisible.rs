@@ -2,6 +2,8 @@
 //!
 //! `shownText` in `scripts/shown.js` replaces the same characters.
 
+use aegis_explain::action::is_invisible;
+
 const REPLACEMENT: char = char::REPLACEMENT_CHARACTER;
 const EMOJI_STYLE: char = '\u{fe0f}';
 const JOINER: char = '\u{200d}';
@@ -38,16 +40,6 @@ fn replace_invisible(text: &str, replacement: Option<char>) -> String {
         (before, last) = (last, char);
     }
     shown
-}
-
-/// Unicode's property `Default_Ignorable_Code_Point`.
-#[rustfmt::skip]
-const fn is_invisible(char: char) -> bool {
-    matches!(char,
-        '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}' | '\u{17b4}' | '\u{17b5}' | '\u{180b}'..='\u{180f}'
-        | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{206f}' | '\u{3164}'
-        | '\u{fe00}'..='\u{fe0f}' | '\u{feff}' | '\u{ffa0}' | '\u{fff0}'..='\u{fff8}' | '\u{1bca0}'..='\u{1bca3}'
-        | '\u{1d173}'..='\u{1d17a}' | '\u{e0000}'..='\u{e0fff}')
 }
 
 const fn is_shaping(char: char) -> bool {

@@ -25,6 +25,7 @@ mod invitations;
 mod live;
 mod log;
 mod members;
+mod named;
 mod panel;
 mod reasons;
 mod recount;
@@ -130,6 +131,7 @@ pub use invitations::{invitations, invitations_of};
 pub use live::LiveResults;
 pub use log::{AuditVerdict, audit, verify_audit};
 pub use members::{invited_voters, voting_members};
+pub use named::named_proposals;
 pub use panel::panel;
 pub use reasons::each_reason;
 pub use recount::{

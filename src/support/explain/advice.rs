@@ -12,7 +12,8 @@ use aegis_ledger::{AgentId, Status};
 use serde_json::Value;
 use serde_json::value::RawValue;
 
-use crate::approval::{folded, named, word};
+use crate::action::{named, word};
+use crate::approval::folded;
 use crate::sentence::name_list;
 use crate::words::status_name;
 

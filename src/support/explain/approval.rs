@@ -9,44 +9,21 @@ mod ending;
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::plain;
 use aegis_crypto::Digest;
-use aegis_language::{Text, t};
 use aegis_ledger::query::ApprovalStatus;
 use aegis_ledger::{AgentId, NamedRule, SignerDefinition};
 use jiff::Timestamp;
 use serde_json::{Map, Value};
-use unicode_width::UnicodeWidthChar as _;
 
+use crate::action::{
+    VALUE_WIDTH_MIN, WIDTH, command_line, end_of_line, for_terminal, name_width, parse_fields,
+    width,
+};
 use crate::signing::SubjectWords;
 use crate::time::{left, local};
 pub use ending::ApprovalEnding;
 
-/// The longest line, in columns. It fits into a terminal of 80 columns.
-const WIDTH: usize = 78;
-/// The narrowest column for a value, even if its line then exceeds `WIDTH`.
-const VALUE_WIDTH_MIN: usize = 20;
-type Label = fn() -> Text;
-
-/// The widest name that values are aligned to. The value of a longer name starts on the next line.
-const NAME_WIDTH_MAX: usize = 16;
-/// The fields of a command that `aegis gate` describes, most important first, each with its label.
-pub const COMMAND: [(&str, Label); 12] = [
-    ("program", || t!("command-program")),
-    ("arguments", || t!("command-arguments")),
-    ("folder", || t!("command-folder")),
-    ("machine", || t!("command-machine")),
-    ("user", || t!("command-user")),
-    ("private_copy", || t!("command-private-copy")),
-    ("standard_input", || t!("command-standard-input")),
-    ("not_fixed", || t!("command-not-fixed")),
-    ("files", || t!("command-files")),
-    ("found_at", || t!("command-found-at")),
-    ("secret_environment", || t!("command-secret-environment")),
-    ("environment", || t!("command-environment")),
-];
 /// The headings of a command, and of another action.
 const HEADINGS: [&str; 2] = ["this command will run:", "the requested action:"];
-/// This environment variable is shown last, since it is the longest and least important one.
-const PATH: &str = "PATH";
 
 /// Formats an approval: its status, the requested action, and the answers so far.
 pub fn shown(approval: &ApprovalDetails) -> String {
@@ -81,7 +58,7 @@ pub fn shown_beside(approval: &ApprovalDetails, present: Option<&SignerDefinitio
             .map(|heading| format!("{heading}, once, until {until}:")),
     };
     let subject = SubjectWords::of_approval(approval, present);
-    text.push_str(&match (subject, approval.action_fields()) {
+    text.push_str(&match (subject, parse_fields(approval.action.get())) {
         (Some(subject), _) => signer_subject(&subject),
         (None, Ok(fields)) if fields.is_empty() => format!("{} none, or erased\n", headings[1]),
         (None, Ok(fields)) => action(&fields, &headings),
@@ -179,37 +156,14 @@ fn quoted(text: &str) -> String {
     lines.map(|line| format!("  | {line}\n")).collect()
 }
 
-/// Writes the program and its arguments as for a shell. Returns `None` if the action is not a command.
-#[must_use]
-pub fn command_line(action: &Map<String, Value>) -> Option<String> {
-    let program = action
-        .get("program")
-        .filter(|program| program.is_string())?;
-    let words = std::iter::once(program).chain(action.get("arguments")?.as_array()?);
-    Some(words.map(word).collect::<Vec<_>>().join(" "))
-}
-
-/// Formats the action that needs approval, under the first heading if it is a command. The fields of a command are
-/// sorted by importance.
-fn action(members: &Map<String, Value>, headings: &[String; 2]) -> String {
-    let is_command = command_line(members).is_some();
-    let known = COMMAND.iter().filter(|_| is_command);
-    let known: Vec<_> = known
-        .filter_map(|(name, label)| Some((*name, label().to_string(), members.get(*name)?)))
-        .collect();
-    let others = members.iter().filter(|(name, _)| {
-        let mut shown = known.iter();
-        shown.all(|(known, ..)| known != name)
-    });
-    let others = others.map(|(name, value)| (named(name), value));
-    let known = known
-        .iter()
-        .map(|(_, label, value)| (label.clone(), *value));
-    let [of_command, of_others] = headings;
-    let heading = if is_command { of_command } else { of_others };
-    let mut text = format!("{heading}\n");
-    put_members(&mut text, 1, known.chain(others).collect());
-    text
+/// Formats the action that needs approval, under the first heading if it is a command.
+fn action(fields: &Map<String, Value>, [of_command, of_others]: &[String; 2]) -> String {
+    let heading = if command_line(fields).is_some() {
+        of_command
+    } else {
+        of_others
+    };
+    format!("{heading}\n{}", for_terminal(fields))
 }
 
 /// Formats a command or another action that needs approval.
@@ -217,109 +171,34 @@ pub(crate) fn requested_action(fields: &Map<String, Value>) -> String {
     action(fields, &HEADINGS.map(str::to_owned))
 }
 
-/// Appends an author's fields to a text, as indented lines.
-pub(crate) fn fields_under(mut text: String, fields: &Map<String, Value>) -> String {
-    put_members(
-        &mut text,
-        1,
-        fields
-            .iter()
-            .map(|(name, value)| (named(name), value))
-            .collect(),
-    );
-    text
-}
-
 /// Formats what a signer would sign, or how it would change.
 #[must_use]
 pub fn signer_subject(subject: &SubjectWords) -> String {
     let mut text = format!("{}:\n", subject.heading);
-    let values = subject
-        .facts
-        .iter()
-        .map(|(_, value)| value.to_string().into());
-    let values: Vec<Value> = values.collect();
-    let names = subject.facts.iter().map(|(name, _)| name.to_string());
-    put_members(&mut text, 1, names.zip(&values).collect());
-    text
-}
-
-/// Appends names and values as indented lines.
-fn put_members(text: &mut String, depth: usize, members: Vec<(String, &Value)>) {
-    let names = members.iter().map(|(name, _)| width(name));
-    let name_width = names.filter(|width| *width <= NAME_WIDTH_MAX).max();
-    let name_width = name_width.unwrap_or(0);
-    let indent = "  ".repeat(depth);
+    let facts = Vec::from_iter(
+        subject
+            .facts
+            .iter()
+            .map(|(name, value)| (name.to_string(), value.to_string())),
+    );
+    let name_width = name_width(facts.iter().map(|(name, _)| name));
     // Continuation lines are indented further than any name.
-    let hanging = indent.len() + name_width + 4;
+    let hanging = name_width + 6;
     let next_line = format!("\n{}", " ".repeat(hanging));
-    for (name, value) in members {
-        let space = match name_width.checked_sub(width(&name)) {
-            Some(missing) => " ".repeat(missing + 2),
-            None => next_line.clone(),
-        };
-        let name = folded(&name, hanging).join(&next_line);
-        let value = match value {
-            Value::Object(members) if !members.is_empty() => {
-                text.push_str(&format!("{indent}{name}\n"));
-                let (last, first): (Vec<_>, Vec<_>) =
-                    members.iter().partition(|(name, _)| *name == PATH);
-                let members = first.into_iter().chain(last);
-                let members = members.map(|(name, value)| (named(name), value));
-                put_members(text, depth + 1, members.collect());
-                continue;
-            }
-            Value::Array(items) if !items.is_empty() => {
-                items.iter().map(word).collect::<Vec<_>>().join(" ")
-            }
-            Value::String(value) => value.clone(),
-            other => other.to_string(),
-        };
+    for (name, value) in facts {
+        let space = name_width
+            .checked_sub(width(&name))
+            .map_or(next_line.clone(), |missing| " ".repeat(missing + 2));
         let lines = match value.parse::<Digest>() {
-            Ok(digest) => digest.to_string(),
+            Ok(_) => value,
             Err(_) => folded(&value, hanging).join(&next_line),
         };
-        text.push_str(&format!("{indent}{name}{space}{lines}\n"));
+        text.push_str(&format!(
+            "  {}{space}{lines}\n",
+            folded(&name, hanging).join(&next_line)
+        ));
     }
-}
-
-/// Returns a field's name, in quotes if it could be mistaken for a name with a value.
-#[must_use]
-pub fn named(name: &str) -> String {
-    let is_plain = |char: char| char.is_alphanumeric() || "_-.,/:@+~%=".contains(char);
-    match !name.is_empty() && name.chars().all(is_plain) {
-        true => name.to_owned(),
-        false => plain(&Value::from(name).to_string()),
-    }
-}
-
-/// Quotes an item of a list as for a shell. This shows where each item begins and ends.
-#[must_use]
-pub fn word(item: &Value) -> String {
-    let Value::String(item) = item else {
-        return item.to_string();
-    };
-    let is_plain = |char: char| char.is_alphanumeric() || "_-.,/:@+%=".contains(char);
-    if !item.is_empty() && item.chars().all(is_plain) {
-        return item.clone();
-    }
-    if *item == plain(item) {
-        return format!("'{}'", item.replace('\'', r"'\''"));
-    }
-    let escaped = item.chars().map(|char| match char {
-        '\n' => r"\n".to_owned(),
-        '\t' => r"\t".to_owned(),
-        '\\' | '\'' => format!(r"\{char}"),
-        char if plain(&char.to_string()) != char.to_string() => {
-            format!(r"\u{:04x}", u32::from(char))
-        }
-        char => char.to_string(),
-    });
-    format!("$'{}'", escaped.collect::<String>())
-}
-
-fn width(text: &str) -> usize {
-    text.chars().filter_map(char::width).sum()
+    text
 }
 
 /// Wraps a text into lines that fit after `indent` columns, without terminal control characters.
@@ -337,18 +216,6 @@ pub(crate) fn folded(text: &str, indent: usize) -> Vec<String> {
         lines.push(rest.to_owned());
     }
     lines
-}
-
-/// Returns where to break a line that is wider than `room`: at the last space that fits, if there is one.
-fn end_of_line(line: &str, room: usize) -> Option<usize> {
-    let mut used = 0;
-    let overflows = |(_, char): &(usize, char)| {
-        used += char.width().unwrap_or(0);
-        used > room
-    };
-    let (end, _) = line.char_indices().find(overflows)?;
-    let space = line.get(..end)?.rfind(' ').filter(|space| *space > 0);
-    Some(space.unwrap_or(end))
 }
 
 #[cfg(test)]

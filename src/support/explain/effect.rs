@@ -11,7 +11,8 @@ use aegis_ledger::{
 use serde_json::{Map, Value, json};
 use unicode_normalization::UnicodeNormalization as _;
 
-use crate::approval::{fields_under, requested_action, signer_subject};
+use crate::action::{for_terminal, parse_fields};
+use crate::approval::{requested_action, signer_subject};
 use crate::signing::SubjectWords;
 
 /// The parameters that Aegis reads itself.
@@ -61,7 +62,7 @@ impl DocumentEffect {
     }
 
     fn of_document(document: &Document, present: Option<&SignerDefinition>) -> Option<Self> {
-        let fields = |json: &str| serde_json::from_value::<Fields>(exact_json(json).ok()?).ok();
+        let fields = |json: &str| parse_fields(json).ok();
         if let Some((named, subject)) = SignerSubject::of(document).ok()?
             && let Some(words) = SubjectWords::new(&named.name, &subject, present)
         {
@@ -166,11 +167,14 @@ impl DocumentEffect {
             Self::Change {
                 content: fields, ..
             }
-            | Self::Outside { fields, .. } => fields_under(remark, fields),
-            Self::Unknown(text) => fields_under(
-                remark,
-                &Fields::from_iter([("document".to_owned(), text.as_str().into())]),
-            ),
+            | Self::Outside { fields, .. } => remark + &for_terminal(fields),
+            Self::Unknown(text) => {
+                remark
+                    + &for_terminal(&Fields::from_iter([(
+                        "document".to_owned(),
+                        text.as_str().into(),
+                    )]))
+            }
         }
     }
 }
@@ -246,7 +250,7 @@ mod tests {
             ),
             (
                 json!({"type": "configuration_change", "content": {"deciders": ["eve"]}}),
-                "deciders  eve",
+                "deciders  [eve]",
             ),
             (
                 json!({"type": "emergency_action", "content": {"signers.new_key": "2"}}),

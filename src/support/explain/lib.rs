@@ -5,6 +5,7 @@
 
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::panic))]
 
+pub mod action;
 pub mod advice;
 pub mod answer;
 pub mod approval;

@@ -8,6 +8,7 @@
     reason = "only tests use it"
 )]
 
+pub mod actions;
 pub mod files;
 mod genesis;
 pub mod house;

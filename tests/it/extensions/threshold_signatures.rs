@@ -42,7 +42,10 @@ async fn verified(four: &Four, signer: &str, token: &str, seconds: u32) -> Value
 
 async fn approved_request(four: &Four) -> String {
     let seal = r#"seal deploy --action {"release":"1.4"} --for 1h --detach"#;
-    let id = printed(aegis(four, seal));
+    if !std::fs::exists(four.path("a.token")).unwrap() {
+        printed(aegis(four, "token create --agent a --out a.token"));
+    }
+    let id = printed(aegis(four, &format!("{seal} --token-file a.token")));
     approve(four, &id);
     let path = format!("/proposals/{id}");
     read(four, &path, |it| it["status"] == "implementation").await;

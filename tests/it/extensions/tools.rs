@@ -158,6 +158,14 @@ async fn the_proxy_asks_again_after_an_approver_has_left_and_after_a_restore() {
 }
 
 #[test]
+fn the_proxy_and_both_clients_follow_the_same_rules() {
+    let dev = Dev::start();
+    let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];
+    let output = run(Command::new("node").arg("guard-cases.mjs").args(arguments));
+    assert_eq!(output, "all guards follow the same rules\n");
+}
+
+#[test]
 fn the_manual_leads_to_a_guarded_file() {
     let dev = Dev::start();
     let arguments = [bin(), dev.text("endpoint"), dev.text("dir")];

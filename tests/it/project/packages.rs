@@ -110,10 +110,10 @@ fn errors_keep_their_names_in_a_minified_bundle() {
         const errors = Object.entries(aegis).filter(([name, value]) => value.prototype instanceof Error);
         for (const [name, Class] of errors) {
             Object.defineProperty(Class, 'name', { value: 'e' });
-            console.log(Class.prototype.name === (name === 'Pending' ? 'Undecided' : name));
+            console.log(Class.prototype.name === ({ Pending: 'Undecided', AlreadyUsed: 'NotApproved' }[name] ?? name));
         }";
     let output = run(Command::new("node").args(["--input-type", "module", "--eval", program]));
-    assert_eq!(output, "true\n".repeat(11));
+    assert_eq!(output, "true\n".repeat(12));
 }
 
 #[test]

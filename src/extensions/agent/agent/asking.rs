@@ -139,9 +139,8 @@ impl ModelAgent {
             let has_name = |it: &Proposal| member(it.metadata.as_deref(), "name") == name;
             if let Some(earlier) = self
                 .client
-                .requests_of(&self.id, Timestamp::MIN, 1, has_name)
+                .named_request(&self.id, name, Timestamp::MIN, has_name)
                 .await?
-                .pop()
             {
                 let id = earlier.proposal_id;
                 let found = self.client.document(*id).await?.body;

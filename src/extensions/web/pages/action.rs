@@ -2,8 +2,7 @@
 
 use aegis_answers::approvals::ApprovalDetails;
 use aegis_answers::proposals::{self, Proposal};
-use aegis_explain::approval::{COMMAND, command_line, named, word};
-
+use aegis_explain::action::{ShownField, ShownValue, command_line, parse_fields, shown_fields};
 use aegis_explain::signing::{self, SubjectWords, definition_in, people_label, signer_of};
 use aegis_language::{Text, ToText, t};
 use aegis_ledger::{Document, ProposalNo, SignerDefinition};
@@ -50,8 +49,8 @@ impl ActionView {
         if let Some(subject) = SubjectWords::of_approval(approval, present.as_ref()) {
             return Self::of_signer(api, subject, present.is_some()).await;
         }
-        Ok(match approval.action_fields() {
-            Ok(fields) => Self::of(fields),
+        Ok(match parse_fields(approval.action.get()) {
+            Ok(fields) => Self::of(&fields),
             // Only a faulty node sends an action that is no object.
             Err(_) => Self {
                 shown: vec![(t!("action-action"), approval.action.get().to_text())],
@@ -102,25 +101,44 @@ impl ActionView {
         })
     }
 
-    fn of(mut fields: Map<String, Value>) -> Self {
+    fn of(fields: &Map<String, Value>) -> Self {
         let mut view = Self {
-            command: command_line(&fields),
+            command: command_line(fields),
             ..Self::default()
         };
-        for (name, label) in COMMAND.iter().filter(|_| view.command.is_some()) {
-            let list = match FOLDED.contains(name) {
-                true => &mut view.folded,
-                false => &mut view.shown,
+        for ShownField {
+            known_as,
+            name,
+            value,
+        } in shown_fields(fields)
+        {
+            let value = match value {
+                ShownValue::Beside(line) => marked(&line),
+                ShownValue::Below(lines) => Text::joined(lines.iter().map(|line| marked(line)), ""),
             };
-            let value = fields.remove(*name);
-            let value = value.filter(|_| !["program", "arguments"].contains(name));
-            list.extend(value.map(|value| (label().capitalised(), written(&value).to_text())));
+            match known_as {
+                None => view.shown.push((marked(&name.to_string()), value)),
+                Some("program" | "arguments") => {}
+                Some(known) if FOLDED.contains(&known) => {
+                    view.folded.push((name.capitalised(), value))
+                }
+                Some(_) => view.shown.push((name.capitalised(), value)),
+            }
         }
-        let others = fields.iter();
-        view.shown
-            .extend(others.map(|(name, value)| (named(name).to_text(), written(value).to_text())));
         view
     }
+}
+
+/// A browser wraps a line wherever it must. So the style sheet indents the rest of it, and draws a dot for each space.
+fn marked(line: &str) -> Text {
+    let chars = Vec::from_iter(line.chars());
+    let runs = chars
+        .chunk_by(|a, b| (*a == ' ') == (*b == ' '))
+        .map(|run| match Text::verbatim(String::from_iter(run)) {
+            spaces if run[0] == ' ' => spaces.within("i", &[]),
+            word => word,
+        });
+    Text::joined(runs, "").within("span", &[("class", "line"), ("dir", "ltr")])
 }
 
 /// Reads the definition that a proposal replaces, if it changes a signer.
@@ -149,20 +167,6 @@ async fn replaced_definition(
         .map(|(_, definition)| definition))
 }
 
-/// Writes a text as it is, a list as for a shell, and an object with a line for each field.
-fn written(value: &Value) -> String {
-    let (parts, separator): (Vec<String>, _) = match value {
-        Value::String(text) => return text.clone(),
-        Value::Array(items) if !items.is_empty() => (items.iter().map(word).collect(), " "),
-        Value::Object(fields) if !fields.is_empty() => {
-            let line = |(name, value): (&String, _)| format!("{}: {}", named(name), word(value));
-            (fields.iter().map(line).collect(), "\n")
-        }
-        other => return other.to_string(),
-    };
-    parts.join(separator)
-}
-
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -170,7 +174,7 @@ mod tests {
     use super::*;
 
     fn view(action: &Value) -> ActionView {
-        ActionView::of(action.as_object().unwrap().clone())
+        ActionView::of(action.as_object().unwrap())
     }
 
     fn lines(pairs: &[(Text, Text)]) -> Vec<String> {
@@ -190,15 +194,37 @@ mod tests {
         assert_eq!(view.command.unwrap(), "./deploy 'a b' c");
         assert_eq!(
             lines(&view.shown),
-            ["Machine: build-7", "May change: prod.db", "pay: 100"]
+            ["Machine: build-7", "May change: prod.db", "\"pay\": 100"]
         );
-        assert_eq!(lines(&view.folded), [r"Environment: STAGE: $'x\nPATH: /'"]);
+        assert_eq!(
+            lines(&view.folded),
+            ["Environment: STAGE  │ x  │ PATH: /  └"]
+        );
+    }
+
+    #[test]
+    fn different_actions_never_look_the_same() {
+        let mut pages = std::collections::HashMap::new();
+        for action in aegis_testkit::actions::similar_actions(4_000) {
+            let view = ActionView::of(&parse_fields(&action).unwrap());
+            let html = crate::page::HtmlPage::part(aegis_language::Language::ENGLISH, &view).body;
+            let html = String::from_utf8(html.into()).unwrap();
+            let mut seen = html
+                .split("<i>")
+                .map(|it| match it.split_once("</i>") {
+                    Some((spaces, rest)) => "·".repeat(spaces.len()) + rest,
+                    None => it.to_owned(),
+                })
+                .collect::<String>();
+            seen.retain(|it| !it.is_whitespace() && !aegis_explain::action::is_invisible(it));
+            assert_eq!(pages.insert(seen, action.clone()), None, "{action}");
+        }
     }
 
     #[test]
     fn nothing_is_folded_in_other_actions() {
         let view = view(&json!({"files": ["a"], "program": 1}));
-        assert_eq!(lines(&view.shown), ["files: a", "program: 1"]);
+        assert_eq!(lines(&view.shown), ["files: [a]", "program: 1"]);
         assert!(view.command.is_none() && view.folded.is_empty());
     }
 }
