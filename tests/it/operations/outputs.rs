@@ -6,8 +6,14 @@ use crate::support::{four, script, server};
 
 fn run_every_command(mode: &str) {
     // The server plays a language model and a webhook.
-    let answer = json!({"choices": [{"message": {"content": r#"{"score": 0.99}"#}}]});
-    let server = server::serve(move |_| Some(("200 OK", "", answer.to_string())));
+    let server = server::serve(|asked| {
+        let is_suspicious = ["bribed", "asdf", "empty empty"]
+            .iter()
+            .any(|it| asked.contains(it));
+        let content = json!({"score": u8::from(is_suspicious)}).to_string();
+        let answer = json!({"choices": [{"message": {"content": content}}]});
+        Some(("200 OK", "", answer.to_string()))
+    });
     script::run(
         "tests/it/operations/outputs.sh",
         &[mode, &four::host(), &server],
