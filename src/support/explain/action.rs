@@ -336,7 +336,7 @@ mod tests {
 
     use super::*;
 
-    /// What a terminal shows: it wraps lines without a mark, and nobody sees spaces at their ends.
+    /// Simulates a terminal, which wraps lines without a mark and hides trailing spaces.
     fn on_screen(text: &str, columns: usize) -> String {
         let mut screen = String::new();
         for line in text.lines() {

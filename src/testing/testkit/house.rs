@@ -16,7 +16,7 @@ pub struct HouseVoter {
     pub is_planted: bool,
 }
 
-/// When the honest voters join.
+/// Selects the days on which the honest voters join.
 #[derive(Clone, Copy, Debug)]
 pub enum Joining {
     QuarterLater,
@@ -25,7 +25,7 @@ pub enum Joining {
     DemocratsLater,
 }
 
-/// What the planted voters do. A number is the percentage of their answers that they change at random.
+/// The number in a variant is the percentage of answers that the planted voters change at random.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Conduct {
     /// They vote like members of the House, but sign two answers to one bill.

@@ -15,7 +15,7 @@ const SWEEPS: usize = 3;
 /// The number of a decision, and a number that is the same for equal answers to it.
 pub(super) type GivenAnswer = (usize, usize);
 
-/// How often some voters have given each answer to each decision.
+/// Counts a group's answers to each decision.
 #[derive(Clone, Default)]
 pub(super) struct AnswerCounts {
     voters: f64,
