@@ -2,6 +2,7 @@
 
 mod budget;
 mod field;
+mod importable;
 mod reading;
 mod remarks;
 mod report;
@@ -21,10 +22,11 @@ use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
 use crate::terminal::table::TextTable;
 use crate::voter::sheet;
+pub(crate) use importable::COUNT_IT;
 pub(crate) use reading::ElectionFileArgs;
-pub(crate) use remarks::remarks;
-pub(crate) use rules::seats;
-use rules::{CountRuleArgs, FileCount};
+use remarks::remarks;
+pub(crate) use rules::CountRuleArgs;
+use rules::FileCount;
 
 #[derive(Debug, Args)]
 pub(crate) struct CountArgs {
@@ -38,16 +40,22 @@ pub(crate) struct CountArgs {
 }
 
 pub(crate) fn run(context: &mut Context<'_>, args: &CountArgs) -> Result<(), Failure> {
-    let mut election = args
-        .reading
-        .read(context, &args.file, args.rules.is_for_approval())?;
+    let mut election = args.reading.read(context, &args.file, &args.rules)?;
     let counted = args.rules.count(&mut election)?;
-    for remark in counted.budget_remarks(&election) {
+    show(context, &election, &counted)
+}
+
+pub(crate) fn show(
+    context: &mut Context<'_>,
+    election: &Election,
+    counted: &FileCount,
+) -> Result<(), Failure> {
+    for remark in counted.budget_remarks(election) {
         context.console.note(plain(&remark));
     }
     context.console.show(
-        &report::report(&election, &counted),
-        render(&election, &counted),
+        &report::report(election, counted),
+        render(election, counted),
     )
 }
 

@@ -3,6 +3,8 @@
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_spreadsheets::{ForeignFile, SheetError, SheetFault};
 
+use crate::{CellContent, ReadFlag};
+
 /// The longest quotation of the file in an error, in characters.
 const QUOTED_CHARS_MAX: usize = 40;
 /// The most columns or questions that an error lists.
@@ -14,11 +16,25 @@ const LISTED_MAX: usize = 30;
 pub struct UncountableFile {
     line: u64,
     fault: FileFault,
+    /// The readings with which the file can be counted.
+    pub readings: Vec<OfferedReading>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct OfferedReading {
+    pub summary: String,
+    /// The options to add.
+    pub flags: Vec<ReadFlag>,
 }
 
 /// What is wrong with a file, and what the user can do.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub(super) enum FileFault {
+    #[error("{fault}")]
+    Avoidable {
+        fault: Box<Self>,
+        readings: Vec<Vec<ReadFlag>>,
+    },
     #[error("the file is empty")]
     Empty,
     #[error(transparent)]
@@ -166,8 +182,39 @@ pub(super) enum FileFault {
         "{column} has ranks, but no heading; add the candidate's name, or use --ignore {column:?}"
     )]
     NoHeading { column: String },
-    #[error("the heading {found:?} is a ballot; add a first row with headings like `1st choice`")]
+    #[error(
+        "the heading {found:?} is a ballot; if the first row is one, add --headings 0, or a row with headings like `1st choice`"
+    )]
     NoHeadings { found: String },
+    #[error(
+        "this row seems to be a title, and line {below} the headings; name their line with --headings"
+    )]
+    Title { below: u64 },
+    #[error("{option} names this line, but the table has no such row")]
+    UnknownLine { option: &'static str },
+    #[error(
+        "this row can be a ballot, or sum up the others; name the lines with sums with --sums, or add --sums 0"
+    )]
+    UnclearSums,
+    #[error(
+        "the columns seem to belong to several questions; choose one with --question: {questions}"
+    )]
+    MixedQuestions { questions: String },
+    #[error(
+        "the headings name choices, but the ballots are no rankings: they have marks, or name somebody twice"
+    )]
+    NoRankings,
+    #[error(
+        "the {columns} columns can be a ranking, of which `approval` counts only the first choice (--cells choices); to count \
+         all, add --choose {columns} or --cells approvals"
+    )]
+    UnclearOrder { columns: usize },
+    #[error(
+        "{found:?} can be a candidate, or a tabulator's word for an invalid choice; say it with --replace"
+    )]
+    UnclearMark { found: String },
+    #[error("the options say two different things about the column {column:?}; leave one out")]
+    TwoRoles { column: String },
     #[error(
         "a second question seems to begin at the column {column:?}, since ballots have two first ranks; name the columns of \
          the other question with --ignore, or, if it is one question, this column with --candidate"
@@ -239,13 +286,46 @@ impl From<SheetError> for UncountableFile {
     }
 }
 
+impl UncountableFile {
+    /// The flags of the readings that avoid this fault. They can have other faults.
+    pub(super) fn alternatives(&self) -> &[Vec<ReadFlag>] {
+        match &self.fault {
+            FileFault::Avoidable { readings, .. } => readings,
+            _ => &[],
+        }
+    }
+}
+
 impl FileFault {
     pub(super) const fn foreign(file: ForeignFile) -> Self {
         Self::Unreadable(SheetFault::Foreign(file))
     }
 
     pub(super) const fn at(self, line: u64) -> UncountableFile {
-        UncountableFile { line, fault: self }
+        UncountableFile {
+            line,
+            fault: self,
+            readings: Vec::new(),
+        }
+    }
+
+    /// Adds a reading that avoids this fault.
+    pub(super) fn or(self, flags: impl IntoIterator<Item = ReadFlag>) -> Self {
+        let (fault, mut readings) = match self {
+            Self::Avoidable { fault, readings } => (fault, readings),
+            fault => (Box::new(fault), Vec::new()),
+        };
+        readings.push(flags.into_iter().collect());
+        Self::Avoidable { fault, readings }
+    }
+
+    /// Adds a reading for each flag.
+    pub(super) fn or_any(self, flags: impl IntoIterator<Item = ReadFlag>) -> Self {
+        flags.into_iter().fold(self, |fault, flag| fault.or([flag]))
+    }
+
+    pub(super) fn or_cells(self, cells: &[CellContent]) -> Self {
+        self.or_any(cells.iter().copied().map(ReadFlag::Cells))
     }
 }
 

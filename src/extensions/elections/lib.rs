@@ -35,6 +35,7 @@ mod table;
 #[cfg(test)]
 mod tests;
 
+use std::collections::BTreeSet;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -44,8 +45,8 @@ use aegis_spreadsheets::{DecodedFile, FileOrigin, ForeignFile};
 use ballots::Ballots;
 pub use candidates::UnknownCandidate;
 use fault::FileFault;
-pub use fault::UncountableFile;
-pub use options::{CellContent, ReadOptions, RepeatedVoters};
+pub use fault::{OfferedReading, UncountableFile};
+pub use options::{CellContent, ReadFlag, ReadOptions, RepeatedVoters};
 pub use ranked::{BallotList, FileRanking};
 pub use reading::{FileReading, TableReading};
 
@@ -55,6 +56,10 @@ const JSON: ForeignFile = ForeignFile {
     what: "JSON, for which there is no common election format",
     way_out: "export it as CSV, .blt or ABIF",
 };
+
+/// Counts a reading by the user's rules. Returns groups of names, such as the winners of each method, or `None` if the rules
+/// do not fit.
+pub type WinnersOf<'w> = &'w dyn Fn(&Election) -> Option<Vec<BTreeSet<String>>>;
 
 /// An election with all its ballots.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -140,12 +145,16 @@ pub enum ReadElectionError {
     #[error("{}", path.display())]
     Uncountable {
         path: PathBuf,
-        source: UncountableFile,
+        source: Box<UncountableFile>,
     },
 }
 
 /// Reads a file.
-pub fn read(file: &Path, options: &ReadOptions) -> Result<Election, ReadElectionError> {
+pub fn read(
+    file: &Path,
+    options: &ReadOptions,
+    winners: WinnersOf<'_>,
+) -> Result<Election, ReadElectionError> {
     let path = file.to_owned();
     let unreadable = |source| ReadElectionError::Unreadable {
         path: file.to_owned(),
@@ -156,13 +165,20 @@ pub fn read(file: &Path, options: &ReadOptions) -> Result<Election, ReadElection
         return Err(ReadElectionError::TooLong { path, bytes });
     }
     let content = std::fs::read(file).map_err(unreadable)?;
-    parse(content, options).map_err(|source| ReadElectionError::Uncountable { path, source })
+    parse(content, options, winners).map_err(|source| ReadElectionError::Uncountable {
+        path,
+        source: source.into(),
+    })
 }
 
 /// Parses the content of a file.
-pub fn parse(bytes: Vec<u8>, options: &ReadOptions) -> Result<Election, UncountableFile> {
+pub fn parse(
+    bytes: Vec<u8>,
+    options: &ReadOptions,
+    winners: WinnersOf<'_>,
+) -> Result<Election, UncountableFile> {
     let file = DecodedFile::read(bytes, options.encoding.as_deref(), FILE_BYTES_MAX)?;
-    let mut election = ElectionFormat::of(file.text())?.parse(&file, options)?;
+    let mut election = ElectionFormat::of(file.text())?.parse(&file, options, winners)?;
     let mut remarks = file.origin().remarks();
     if let (Some(remark), FileOrigin::Text { .. }) = (remarks.last_mut(), file.origin()) {
         remark.push_str(" You can also name the encoding with --encoding.");
@@ -216,7 +232,12 @@ impl ElectionFormat {
         }
     }
 
-    fn parse(self, file: &DecodedFile, options: &ReadOptions) -> Result<Election, UncountableFile> {
+    fn parse(
+        self,
+        file: &DecodedFile,
+        options: &ReadOptions,
+        winners: WinnersOf<'_>,
+    ) -> Result<Election, UncountableFile> {
         if options.are_for_tables() && self != Self::Table {
             return Err(FileFault::NoTable.at(1));
         }
@@ -227,7 +248,7 @@ impl ElectionFormat {
             Self::Abif => ("ABIF", abif::parse(text, ballots)),
             Self::Pabulib => ("Pabulib", pabulib::parse(file.sheet(), ballots)),
             Self::Scottish => ("scot-elex", scottish::parse(file.sheet(), ballots)),
-            Self::Table => ("table", table::parse(file, options, ballots)),
+            Self::Table => ("table", table::parse(file, options, winners)),
         };
         let mut election = election?;
         election.reading.format = format;

@@ -20,6 +20,12 @@ pub struct ReadOptions {
     pub cells: Option<CellContent>,
     /// Whether the user counts approvals. That decides about cells that can be approvals or something else.
     pub is_for_approval: bool,
+    /// Whether the user has said how many choices of a ranking are approvals.
+    pub limits_approvals: bool,
+    /// The line with the headings, or 0 for none.
+    pub headings: Option<u64>,
+    /// The lines that sum up the others. By default they are detected.
+    pub sums: Vec<u64>,
     /// Whether the table has a column for each ballot. By default, a table that seems to is refused.
     pub transposes: Option<bool>,
     /// By default, a table with several rows of one voter is refused.
@@ -55,7 +61,82 @@ pub enum RepeatedVoters {
     All,
 }
 
+/// An option of the command line that rules out readings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum ReadFlag {
+    Question(String),
+    Weights(String),
+    Candidate(String),
+    Choice(String),
+    Ignore(String),
+    Cells(CellContent),
+    Headings(u64),
+    Sums(u64),
+    Transpose(bool),
+    Repeated(RepeatedVoters),
+    Replace(String, String),
+}
+
+impl ReadFlag {
+    pub fn words(&self) -> Vec<String> {
+        let (name, value) = match self {
+            Self::Question(text) => ("question", text.clone()),
+            Self::Weights(column) => ("weights", column.clone()),
+            Self::Candidate(column) => ("candidate", column.clone()),
+            Self::Choice(column) => ("choice", column.clone()),
+            Self::Ignore(column) => ("ignore", column.clone()),
+            Self::Cells(cells) => ("cells", cells.as_str().to_owned()),
+            Self::Headings(line) => ("headings", line.to_string()),
+            Self::Sums(line) => ("sums", line.to_string()),
+            Self::Transpose(true) => return vec!["--transpose".to_owned()],
+            Self::Transpose(false) => return vec!["--no-transpose".to_owned()],
+            Self::Repeated(which) => ("repeated-voters", which.as_str().to_owned()),
+            Self::Replace(from, to) => ("replace", format!("{from}={to}")),
+        };
+        match value.starts_with('-') {
+            true => vec![format!("--{name}={value}")],
+            false => vec![format!("--{name}"), value],
+        }
+    }
+}
+
+impl RepeatedVoters {
+    pub(super) const fn as_str(self) -> &'static str {
+        match self {
+            Self::First => "first",
+            Self::Last => "last",
+            Self::All => "all",
+        }
+    }
+}
+
 impl ReadOptions {
+    /// Adds flags. Returns `None` if one of them repeats or contradicts an option.
+    pub(super) fn with(&self, flags: &[ReadFlag]) -> Option<Self> {
+        fn add<T: PartialEq>(all: &mut Vec<T>, item: T) -> bool {
+            let is_new = !all.contains(&item);
+            all.push(item);
+            is_new
+        }
+        let mut all = self.clone();
+        let are_new = flags.iter().cloned().all(|flag| match flag {
+            ReadFlag::Question(text) => {
+                all.question.replace(text).is_none() && all.choices.is_empty()
+            }
+            ReadFlag::Weights(column) => all.weights.replace(column).is_none(),
+            ReadFlag::Candidate(column) => add(&mut all.candidates, column),
+            ReadFlag::Choice(column) => add(&mut all.choices, column) && all.question.is_none(),
+            ReadFlag::Ignore(column) => add(&mut all.ignored, column),
+            ReadFlag::Cells(cells) => all.cells.replace(cells).is_none(),
+            ReadFlag::Headings(line) => all.headings.replace(line).is_none(),
+            ReadFlag::Sums(line) => add(&mut all.sums, line),
+            ReadFlag::Transpose(is) => all.transposes.replace(is).is_none(),
+            ReadFlag::Repeated(which) => all.repeated_voters.replace(which).is_none(),
+            ReadFlag::Replace(from, to) => add(&mut all.replacements, (from, to)),
+        });
+        are_new.then_some(all)
+    }
+
     /// Whether an option is set that other formats than tables cannot use.
     pub(super) fn are_for_tables(&self) -> bool {
         *self
@@ -63,6 +144,7 @@ impl ReadOptions {
                 encoding: self.encoding.clone(),
                 skipped_ranks_max: self.skipped_ranks_max,
                 is_for_approval: self.is_for_approval,
+                limits_approvals: self.limits_approvals,
                 ..Self::default()
             }
     }

@@ -4,6 +4,7 @@
 mod formats;
 mod guesses;
 mod layouts;
+mod readings;
 mod tables;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -92,6 +93,36 @@ fn named(election: &Election) -> BTreeMap<String, u64> {
     ballots.fold(BTreeMap::new(), |mut all, (ranks, heads)| {
         *all.entry(ranks).or_default() += heads;
         all
+    })
+}
+
+/// The winners of all methods, as the command counts them by default.
+fn winners(election: &Election) -> Vec<BTreeSet<String>> {
+    let [plurality, approval] =
+        [election.plurality(), election.approval(None)].map(|it| it.winners(1));
+    let all = [plurality, approval, election.runoff().1].map(|it| [it.elected, it.tied].concat());
+    let all = all.into_iter().chain([election.schulze().winners]);
+    all.map(|best| {
+        best.iter()
+            .map(|it| election.name(*it).to_owned())
+            .collect()
+    })
+    .collect()
+}
+
+/// Also checks that the readings which a refusal offers can be counted.
+fn parse(bytes: Vec<u8>, options: &ReadOptions) -> Result<Election, UncountableFile> {
+    let read = |options: &_| crate::parse(bytes.clone(), options, &|it| Some(winners(it)));
+    read(options).inspect_err(|refusal| {
+        for offered in &refusal.readings {
+            assert_eq!(
+                read(&options.with(&offered.flags).unwrap())
+                    .unwrap()
+                    .reading
+                    .to_string(),
+                offered.summary
+            );
+        }
     })
 }
 

@@ -25,6 +25,8 @@ pub enum SheetFault {
     UnpacksTooLarge { bytes_max: usize },
     #[error("the row is longer than {} MB; remove columns", bytes_max >> 20)]
     RowTooLong { bytes_max: usize },
+    #[error("this row has more than {cells_max} cells; remove the columns that are not needed")]
+    RowTooWide { cells_max: usize },
     #[error("the workbook is damaged ({reason}); open it and save it again")]
     DamagedWorkbook { reason: String },
     #[error("{label:?} is not a known encoding; use one like utf-8, windows-1252 or shift_jis")]

@@ -10,6 +10,8 @@ mod decode;
 mod error;
 mod file;
 mod foreign;
+mod headings;
+mod people;
 mod sheet;
 #[cfg(test)]
 mod tests;
@@ -19,6 +21,8 @@ mod write;
 pub use error::{SheetError, SheetFault};
 pub use file::{DecodedFile, FileOrigin};
 pub use foreign::ForeignFile;
+pub use headings::{HeadingKind, is_title, is_total, mentions_names};
+pub use people::{ColumnHeading, RepeatedPeople, loosely, name_columns, words};
 pub use sheet::{Sheet, SheetRow, SheetRows};
 pub use workbook::WorkbookSheet;
 pub use write::CsvWriter;

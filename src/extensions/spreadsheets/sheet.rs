@@ -1,8 +1,6 @@
 //! Splits a text into rows and cells, with the separator that its author used.
 
-use std::io::{Read, Take};
-
-use csv::{Reader, ReaderBuilder, StringRecord};
+use csv_core::{ReadRecordResult, Reader, ReaderBuilder};
 
 use crate::error::{SheetError, SheetFault};
 
@@ -13,6 +11,8 @@ const SEPARATORS: [u8; 4] = [b'|', b',', b';', b'\t'];
 const SAMPLE_ROWS: usize = 50;
 /// The separator is detected from at most this many bytes.
 const SAMPLE_BYTES: usize = 1 << 20;
+/// The most cells of a row that are stored. Further ones must be empty.
+const CELLS_MAX: usize = 1 << 20;
 
 /// A text with rows and cells.
 #[derive(Clone, Copy, Debug)]
@@ -30,13 +30,19 @@ pub struct Sheet<'t> {
 #[derive(Clone, Debug, Default)]
 pub struct SheetRow {
     line: u64,
-    cells: StringRecord,
+    /// All cells, one after the other.
+    text: String,
+    /// The end of each cell in `text`.
+    ends: Vec<usize>,
 }
 
 /// Reads the rows of a sheet, one at a time.
 pub struct SheetRows<'t> {
     sheet: Sheet<'t>,
-    reader: Reader<Take<&'t [u8]>>,
+    reader: Reader,
+    unread: &'t [u8],
+    /// The parser writes parts of a row into these.
+    buffers: (Vec<u8>, Vec<usize>),
     row: SheetRow,
 }
 
@@ -89,7 +95,12 @@ impl<'t> Sheet<'t> {
     pub fn rows(self) -> SheetRows<'t> {
         SheetRows {
             sheet: self,
-            reader: reader(self.text.as_bytes().take(0), self.separator),
+            // A decoded text has no null character, so that separator never divides a line.
+            reader: ReaderBuilder::new()
+                .delimiter(self.separator.unwrap_or(0))
+                .build(),
+            unread: self.text.as_bytes(),
+            buffers: (vec![0; 8_192], vec![0; 1_024]),
             row: SheetRow::default(),
         }
     }
@@ -98,41 +109,60 @@ impl<'t> Sheet<'t> {
 impl SheetRows<'_> {
     /// Returns the next row. Empty lines are skipped, but rows of empty cells are not.
     pub fn next_row(&mut self) -> Result<Option<&SheetRow>, SheetError> {
-        let Sheet {
-            text,
-            separator,
-            lines_before,
-            row_bytes_max: bytes_max,
-            ..
-        } = self.sheet;
-        let rest = text.as_bytes()[self.offset()..].iter();
-        let empty_lines = rest.take_while(|byte| **byte == b'\n').count();
-        let start = self.offset() + empty_lines;
-        let line = lines_before + self.reader.position().line() + empty_lines as u64;
-        self.reader
-            .get_mut()
-            .set_limit((empty_lines + bytes_max + 1) as u64);
-        let has_row = self.reader.read_record(&mut self.row.cells);
-        let read = &text.as_bytes()[start..self.offset()];
-        let is_too_long = read.len() > bytes_max;
-        // The limit can cut a character, and then the row has no cells.
-        let has_line_break = match is_too_long {
-            true => read[..bytes_max].contains(&b'\n'),
-            false => self.row.cells.as_slice().contains('\n'),
+        let bytes_max = self.sheet.row_bytes_max;
+        let empty_lines = self
+            .unread
+            .iter()
+            .take_while(|byte| **byte == b'\n')
+            .count();
+        let line = self.sheet.lines_before + self.reader.line() + empty_lines as u64;
+        let start = &self.unread[empty_lines..];
+        let Some(text) = self.parse_row(empty_lines + bytes_max + 1) else {
+            return Ok(None);
         };
-        if has_line_break && !is_well_quoted(read, separator) {
+        let read = &start[..start.len() - self.unread.len()];
+        if text.contains(&b'\n') && !is_well_quoted(read, self.sheet.separator) {
             return Err(SheetFault::Quotation.at(line));
         }
-        if is_too_long {
+        if read.len() > bytes_max {
             return Err(SheetFault::RowTooLong { bytes_max }.at(line));
         }
+        if self
+            .row
+            .ends
+            .last()
+            .is_some_and(|end| !text[*end..].trim_ascii().is_empty())
+        {
+            return Err(SheetFault::RowTooWide {
+                cells_max: CELLS_MAX,
+            }
+            .at(line));
+        }
         self.row.line = line;
-        let has_row = has_row.expect("the text is UTF-8 in memory, and its separator is ASCII");
-        Ok(has_row.then_some(&self.row))
+        self.row.text =
+            String::from_utf8(text).expect("the text is UTF-8, and its separator is ASCII");
+        Ok(Some(&self.row))
     }
 
-    fn offset(&self) -> usize {
-        usize::try_from(self.reader.position().byte()).expect("the text is in memory")
+    /// Stores where the cells of the next row end, and returns their text.
+    fn parse_row(&mut self, mut bytes_left: usize) -> Option<Vec<u8>> {
+        let mut text = std::mem::take(&mut self.row.text).into_bytes();
+        text.clear();
+        self.row.ends.clear();
+        let (bytes, ends) = &mut self.buffers;
+        loop {
+            let input = &self.unread[..self.unread.len().min(bytes_left)];
+            let (result, read, written, cells) = self.reader.read_record(input, bytes, ends);
+            (self.unread, bytes_left) = (&self.unread[read..], bytes_left - read);
+            text.extend_from_slice(&bytes[..written]);
+            let stored = cells.min(CELLS_MAX - self.row.ends.len());
+            self.row.ends.extend_from_slice(&ends[..stored]);
+            match result {
+                ReadRecordResult::Record => return Some(text),
+                ReadRecordResult::End => return None,
+                _ => {}
+            }
+        }
     }
 }
 
@@ -147,35 +177,65 @@ impl SheetRow {
     #[must_use]
     #[inline]
     pub fn cell(&self, column: usize) -> &str {
-        self.cells.get(column).map_or("", content)
+        content(self.written(column))
     }
 
     pub fn cells(&self) -> impl Iterator<Item = &str> {
-        self.cells.iter().map(content)
+        (0..self.width()).map(|column| self.cell(column))
+    }
+
+    #[inline]
+    fn written(&self, column: usize) -> &str {
+        let Some(end) = self.ends.get(column) else {
+            return "";
+        };
+        &self.text[column.checked_sub(1).map_or(0, |before| self.ends[before])..*end]
+    }
+
+    fn with_cells<'c>(&self, cells: impl Iterator<Item = &'c str>) -> Self {
+        let mut text = String::new();
+        let ends = cells.map(|cell| {
+            text.push_str(cell);
+            text.len()
+        });
+        Self {
+            line: self.line,
+            ends: ends.collect(),
+            text,
+        }
+    }
+
+    /// Becomes a copy of another row, in the memory that it has.
+    pub fn copy_from(&mut self, row: &Self) {
+        self.line = row.line;
+        self.text.clone_from(&row.text);
+        self.ends.clone_from(&row.ends);
     }
 
     /// Returns a copy with at most this many cells.
     #[must_use]
     pub fn shortened(&self, width: usize) -> Self {
-        Self {
-            line: self.line,
-            cells: self.cells.iter().take(width).collect(),
-        }
+        self.with_cells((0..width.min(self.width())).map(|column| self.written(column)))
     }
 
     /// Returns a copy with other texts in its cells.
     #[must_use]
     pub fn mapped<'r>(&'r self, change: impl Fn(&'r str) -> &'r str) -> Self {
-        Self {
-            line: self.line,
-            cells: self.cells().map(change).collect(),
-        }
+        self.with_cells(self.cells().map(change))
     }
 
     /// The number of cells, including empty ones.
     #[must_use]
     pub fn width(&self) -> usize {
-        self.cells.len()
+        self.ends.len()
+    }
+
+    /// The number of cells up to the last one that is not empty.
+    #[must_use]
+    pub fn filled_width(&self) -> usize {
+        (0..self.width())
+            .rfind(|at| !self.cell(*at).is_empty())
+            .map_or(0, |last| last + 1)
     }
 
     /// The number of cells that are not empty.
@@ -188,13 +248,6 @@ impl SheetRow {
     pub fn is_blank(&self) -> bool {
         self.cells().all(str::is_empty)
     }
-}
-
-fn reader<R: Read>(text: R, separator: Option<u8>) -> Reader<R> {
-    let mut builder = ReaderBuilder::new();
-    builder.has_headers(false).flexible(true);
-    // A decoded text has no null character, so this separator never divides a line.
-    builder.delimiter(separator.unwrap_or(0)).from_reader(text)
 }
 
 /// Returns the text of a cell. The CSV parser leaves quotation marks that follow a space; they are removed here.
@@ -250,7 +303,12 @@ fn declared_separator(text: &str) -> Option<(u8, &str)> {
 fn likely_separator(text: &str) -> Option<u8> {
     let sample = &text.as_bytes()[..text.len().min(SAMPLE_BYTES)];
     let regularity = |separator: u8| {
-        let rows = reader(sample, Some(separator)).into_byte_records();
+        let mut builder = csv::ReaderBuilder::new();
+        builder
+            .has_headers(false)
+            .flexible(true)
+            .delimiter(separator);
+        let rows = builder.from_reader(sample).into_byte_records();
         let rows = rows.take(SAMPLE_ROWS).map_while(Result::ok);
         let widths: Vec<_> = rows.map(|row| row.len()).filter(|len| *len > 1).collect();
         let alike = |width: &usize| widths.iter().filter(|other| *other == width).count();

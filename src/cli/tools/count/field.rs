@@ -7,11 +7,11 @@ use clap::Args;
 
 use crate::terminal::failure::{Exit, Failure};
 
-#[derive(Debug, Args)]
+#[derive(Debug, Default, Args)]
 pub(super) struct FieldArgs {
     /// Count without this candidate, so that later choices move up; can be repeated
     #[arg(long, value_name = "NAME")]
-    withdraw: Vec<String>,
+    pub(super) withdraw: Vec<String>,
     /// The option that means "none of these"; a seat that it wins stays empty, and so do later ones
     #[arg(long, value_name = "NAME", hide_short_help = true)]
     none_of_these: Option<String>,

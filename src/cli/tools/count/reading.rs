@@ -2,12 +2,16 @@
 
 use std::path::Path;
 
-use aegis_elections::{CellContent, Election, ReadOptions, RepeatedVoters};
+use aegis_elections::{
+    CellContent, Election, ReadElectionError, ReadFlag, ReadOptions, RepeatedVoters,
+};
 use clap::{Args, ValueEnum};
 
+use super::CountRuleArgs;
 use crate::connection::context::Context;
 use crate::terminal::console::plain;
 use crate::terminal::failure::Failure;
+use crate::terminal::shell::quoted;
 
 #[derive(Debug, Args)]
 pub(crate) struct ElectionFileArgs {
@@ -23,7 +27,7 @@ pub(crate) struct ElectionFileArgs {
     /// The column of a table with the weight of each ballot; by default one with a heading like `weight` or `voting power`
     #[arg(long, value_name = "COLUMN", hide_short_help = true)]
     weights: Option<String>,
-    /// A column of a table that has a candidate's ranks, although it looks like something else; can be repeated
+    /// A column of a table that has a candidate's ranks or ticks, although it looks like something else; can be repeated
     #[arg(long, value_name = "COLUMN", hide_short_help = true)]
     candidate: Vec<String>,
     /// A column of a table that is not counted; can be repeated
@@ -32,6 +36,12 @@ pub(crate) struct ElectionFileArgs {
     /// What the cells of a table say; by default it is detected, and a table with two readings is refused
     #[arg(long, value_enum, value_name = "KIND")]
     cells: Option<CellsArg>,
+    /// The line of a table with its headings, or 0 if it has none
+    #[arg(long, value_name = "LINE", hide_short_help = true)]
+    headings: Option<u64>,
+    /// A line of a table that sums up the others, or 0 if none does; can be repeated
+    #[arg(long, value_name = "LINE", hide_short_help = true)]
+    sums: Vec<u64>,
     /// The table has a column for each ballot, and a row for each candidate or choice
     #[arg(long, hide_short_help = true)]
     transpose: bool,
@@ -97,16 +107,16 @@ impl ElectionFileArgs {
         &self,
         context: &mut Context<'_>,
         file: &Path,
-        is_for_approval: bool,
+        rules: &CountRuleArgs,
     ) -> Result<Election, Failure> {
-        let election = self.election(file, is_for_approval)?;
+        let election = self.election(file, rules)?;
         for remark in &election.remarks.file {
             context.console.note(plain(remark));
         }
         Ok(election)
     }
 
-    pub(super) fn election(&self, file: &Path, is_for_approval: bool) -> Result<Election, Failure> {
+    pub(super) fn election(&self, file: &Path, rules: &CountRuleArgs) -> Result<Election, Failure> {
         let options = ReadOptions {
             encoding: self.encoding.clone(),
             skipped_ranks_max: self.max_skipped_ranks,
@@ -121,7 +131,10 @@ impl ElectionFileArgs {
                 CellsArg::Choices => CellContent::Choices,
                 CellsArg::Shares => CellContent::Shares,
             }),
-            is_for_approval,
+            is_for_approval: rules.is_for_approval(),
+            limits_approvals: rules.limits_approvals(),
+            headings: self.headings,
+            sums: self.sums.clone(),
             transposes: (self.transpose || self.no_transpose).then_some(self.transpose),
             choices: self.choice.clone(),
             repeated_voters: self.repeated_voters.map(|which| match which {
@@ -136,10 +149,50 @@ impl ElectionFileArgs {
             },
             replacements: self.replace.clone(),
         };
-        let mut election = aegis_elections::read(file, &options).map_err(Failure::failed)?;
-        if self.no_opinion_last {
-            election.ballots.rank_unjudged_last();
-        }
-        Ok(election)
+        let prepared = |mut election: Election| {
+            if self.no_opinion_last {
+                election.ballots.rank_unjudged_last();
+            }
+            election
+        };
+        let winners = |election: &Election| rules.winners(prepared(election.clone()));
+        aegis_elections::read(file, &options, &winners)
+            .map(prepared)
+            .map_err(refusal)
+    }
+}
+
+/// Adds this command line once for each reading that can be counted.
+fn refusal(error: ReadElectionError) -> Failure {
+    let ReadElectionError::Uncountable { source, .. } = &error else {
+        return Failure::failed(error);
+    };
+    let typed = Vec::from_iter(std::env::args_os().map(|word| word.to_string_lossy().into_owned()));
+    let end = typed
+        .iter()
+        .position(|word| word == "--")
+        .unwrap_or(typed.len());
+    let offers = Vec::from_iter(source.readings.iter().filter_map(|reading| {
+        let mut words = typed.clone();
+        words.splice(end..end, reading.flags.iter().flat_map(ReadFlag::words));
+        let line = Vec::from_iter(words.iter().map(|word| quoted(word))).join(" ");
+        (plain(&line) == line).then(|| {
+            format!(
+                "{}
+    {line}",
+                plain(&reading.summary)
+            )
+        })
+    }));
+    match offers.is_empty() {
+        true => Failure::failed(error),
+        false => Failure::failed(error).advise(format_args!(
+            "run the command for the reading that you mean:
+{}",
+            offers.join(
+                "
+"
+            )
+        )),
     }
 }

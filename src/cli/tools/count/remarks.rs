@@ -10,7 +10,7 @@ const WRITE_INS: [&str; 8] = [
 ];
 
 /// Returns a sentence for each kind of irregular ballot that matters to one of the methods.
-pub(crate) fn remarks(
+pub(super) fn remarks(
     election: &Election,
     methods: &[Method],
     choose: Option<usize>,

@@ -1,19 +1,21 @@
 //! The rules by which a file is counted. The user's options come first, then what the file states.
 
+use std::collections::BTreeSet;
+
 use aegis_elections::{Election, ElectionBudget};
 use aegis_explain::{ElectionCount, ElectionFigures, Funding, OptionCount, Vacancy};
 use aegis_ledger::count::{OptionNo, Totals};
 use aegis_ledger::{CountingSettings, Method, TieRule, Winners};
 use clap::{Args, ValueEnum};
 
-use super::budget;
 use super::field::{CandidateField, FieldArgs};
 use super::remarks::write_in;
+use super::{budget, importable};
 use crate::author::election::TieArg;
 use crate::terminal::failure::{Exit, Failure};
 
-#[derive(Debug, Args)]
-pub(super) struct CountRuleArgs {
+#[derive(Debug, Default, Args)]
+pub(crate) struct CountRuleArgs {
     /// How to count the ballots
     #[arg(long, value_enum, default_value_t = CountMethod::All)]
     method: CountMethod,
@@ -37,11 +39,14 @@ pub(super) struct CountRuleArgs {
     absolute_majority: bool,
     #[command(flatten)]
     field: FieldArgs,
+    #[arg(skip)]
+    is_for_import: bool,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
 enum CountMethod {
     /// All methods side by side, or `budget` if the file has one
+    #[default]
     All,
     /// The candidates with the most first choices win
     Plurality,
@@ -60,8 +65,8 @@ enum CountMethod {
     GreedyNoSkip,
 }
 
-pub(super) struct FileCount {
-    pub(super) settings: CountingSettings,
+pub(crate) struct FileCount {
+    pub(crate) settings: CountingSettings,
     pub(super) field: CandidateField,
     pub(super) results: Vec<MethodCount>,
 }
@@ -73,13 +78,53 @@ pub(super) struct MethodCount {
 }
 
 impl CountRuleArgs {
+    pub(crate) fn for_import(method: Method, seats: Option<u32>, withdrawn: &[String]) -> Self {
+        let method = match method {
+            Method::Condorcet => CountMethod::Condorcet,
+            _ => CountMethod::RankedChoice,
+        };
+        let mut rules = Self {
+            method,
+            seats,
+            is_for_import: true,
+            ..Self::default()
+        };
+        rules.field.withdraw = withdrawn.to_vec();
+        rules
+    }
+
+    pub(super) const fn limits_approvals(&self) -> bool {
+        self.choose.is_some()
+    }
+
+    /// Returns who is elected and who is tied by each method.
+    pub(super) fn winners(&self, mut election: Election) -> Option<Vec<BTreeSet<String>>> {
+        let results = self.count(&mut election).ok()?.results;
+        let groups = results
+            .iter()
+            .flat_map(|it| [&it.winners.elected, &it.winners.tied]);
+        Some(
+            groups
+                .map(|group| {
+                    group
+                        .iter()
+                        .map(|it| election.name(*it).to_owned())
+                        .collect()
+                })
+                .collect(),
+        )
+    }
+
     pub(super) fn is_for_approval(&self) -> bool {
         self.method == CountMethod::Approval
     }
 
-    pub(super) fn count(&self, election: &mut Election) -> Result<FileCount, Failure> {
+    pub(crate) fn count(&self, election: &mut Election) -> Result<FileCount, Failure> {
         use CountMethod::{All, Budget, Greedy, GreedyNoSkip};
         let field = self.field.apply(election)?;
+        if self.is_for_import {
+            importable::prepare(election, self.method == CountMethod::Condorcet)?;
+        }
         let budget = match (self.method, &election.budget) {
             (Budget | Greedy | GreedyNoSkip, None) => {
                 let failure = Failure::say(Exit::Failed, "the file has no budget and no costs");
@@ -175,7 +220,7 @@ impl CountRuleArgs {
 }
 
 /// Returns the number of seats that the user has asked for, or else that the file states.
-pub(crate) fn seats(election: &Election, asked: Option<u32>) -> Result<u32, Failure> {
+fn seats(election: &Election, asked: Option<u32>) -> Result<u32, Failure> {
     check_most("--seats", asked, election)?;
     let (seats, candidates) = (
         asked.or(election.seats).unwrap_or(1),
@@ -202,7 +247,7 @@ fn check_most(flag: &str, number: Option<u32>, election: &Election) -> Result<()
 }
 
 impl FileCount {
-    pub(super) fn remarks(&self, election: &Election) -> Vec<String> {
+    pub(crate) fn remarks(&self, election: &Election) -> Vec<String> {
         let methods: Vec<_> = self.results.iter().map(|result| result.method).collect();
         let mut remarks = self.field.remarks(election);
         remarks.extend(super::remarks(election, &methods, limit(&self.settings)));

@@ -12,7 +12,7 @@ use serde_json::{Map, Value, json};
 use super::*;
 
 fn read(text: &str) -> Election {
-    aegis_elections::parse(text.into(), &ReadOptions::default()).unwrap()
+    aegis_elections::parse(text.into(), &ReadOptions::default(), &|_| None).unwrap()
 }
 
 #[derive(Parser)]
@@ -38,11 +38,12 @@ struct CountParser {
 
 /// Counts a file as the command does, and returns its output as JSON and as text.
 fn run_on(file: &str, flags: &str) -> Result<(Value, String), String> {
+    let flags = flags.split_whitespace().map(|word| word.replace('␣', " "));
     let CountParser { args } =
-        CountParser::parse_from(["count", file].into_iter().chain(flags.split_whitespace()));
+        CountParser::parse_from(["count", file].map(str::to_owned).into_iter().chain(flags));
     let mut election = args
         .reading
-        .election(&args.file, args.rules.is_for_approval())
+        .election(&args.file, &args.rules)
         .map_err(|it| format!("{it:?}"))?;
     let counted = args
         .rules
@@ -331,7 +332,7 @@ proptest! {
         // Random ranks can look like the numbers of a column that is no candidate.
         let candidates = names.iter().map(|name| (*name).clone()).collect();
         let options = ReadOptions { candidates, cells: Some(CellContent::Ranks), ..ReadOptions::default() };
-        let election = aegis_elections::parse(text.clone().into(), &options).unwrap();
+        let election = aegis_elections::parse(text.clone().into(), &options, &|_| None).unwrap();
 
         let rounds = counted(&election, "--method ranked-choice")["rounds"].clone();
         for round in rounds.as_array().unwrap() {

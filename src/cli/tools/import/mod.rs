@@ -14,7 +14,7 @@ use aegis_client::{Client, Registrar};
 use aegis_elections::Election;
 use aegis_explain::OptionCount;
 use aegis_explain::time::parse_seconds;
-use aegis_ledger::{DEFAULT_SPACE, ELECTORATE_MAX, Level, Method};
+use aegis_ledger::{DEFAULT_SPACE, Level, Method};
 use clap::{Args, ValueEnum};
 use serde_json::json;
 
@@ -23,11 +23,9 @@ use crate::connection::orders::REGISTRAR_KEY;
 use crate::terminal::console::plain;
 use crate::terminal::failure::{Exit, Failure};
 use crate::terminal::stop::StopSignals;
-use crate::tools::count::{ElectionFileArgs, remarks, seats};
+use crate::tools::count::{self, COUNT_IT, CountRuleArgs, ElectionFileArgs};
 use crate::voter::sheet;
 use booth::Booth;
-
-const COUNT_IT: &str = "count it with `aegis election count`, which needs no cluster";
 
 #[derive(Debug, Args)]
 pub(crate) struct ImportArgs {
@@ -40,8 +38,14 @@ pub(crate) struct ImportArgs {
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..))]
     seats: Option<u32>,
     /// The registrar's private key, which registers the voters
-    #[arg(long, value_name = "FILE", env = REGISTRAR_KEY)]
-    registrar_key: PathBuf,
+    #[arg(long, value_name = "FILE", env = REGISTRAR_KEY, required_unless_present = "dry_run")]
+    registrar_key: Option<PathBuf>,
+    /// Import without this candidate, so that later choices move up; can be repeated
+    #[arg(long, value_name = "NAME")]
+    withdraw: Vec<String>,
+    /// Only show how the file is read, and its result
+    #[arg(long)]
+    dry_run: bool,
     /// The time limit of the import, like 90m or 12h; if it takes longer, nothing is decided
     #[arg(long, value_name = "DURATION", default_value = "1h", value_parser = parse_seconds)]
     period: u64,
@@ -69,28 +73,30 @@ impl From<RankedMethod> for Method {
 }
 
 pub(crate) async fn run(context: &mut Context<'_>, args: &ImportArgs) -> Result<(), Failure> {
-    let mut election = args.reading.read(context, &args.file, false)?;
-    context.console.note(plain(&election.reading.to_string()));
-    if election.is_weighted() || election.budget.is_some() {
-        let text = "the file has weights or a budget, but an import gives each voter one vote";
-        return Err(Failure::say(Exit::Failed, text).advise(COUNT_IT));
+    let rules = CountRuleArgs::for_import(args.method.into(), args.seats, &args.withdraw);
+    let mut election = args.reading.read(context, &args.file, &rules)?;
+    let counted = rules.count(&mut election)?;
+    let Some(key) = args.registrar_key.as_ref().filter(|_| !args.dry_run) else {
+        return count::show(context, &election, &counted);
+    };
+    let (voters, seats) = (election.voters(), counted.settings.seats);
+    let candidates = format!("Candidates: {}.", election.names().join("; "));
+    for line in [election.reading.to_string(), candidates]
+        .into_iter()
+        .chain(counted.remarks(&election))
+    {
+        context.console.note(plain(&line));
     }
-    rank_unjudged_last(&mut election, args.method)?;
-    for remark in remarks(&election, &[args.method.into()], None) {
-        context.console.note(remark);
-    }
-    let voters = election.voters();
-    if usize::try_from(voters).map_or(true, |voters| voters > ELECTORATE_MAX) {
-        let text = format!(
-            "the file has {voters} ballots, but a proposal has at most {ELECTORATE_MAX} electors"
-        );
-        return Err(Failure::say(Exit::Failed, text).advise(COUNT_IT));
-    }
-    let seats = seats(&election, args.seats)?;
     let client = context.client()?;
     check_space(&client)?;
     check_level(&client, seats).await?;
-    let registrar = Registrar::new(&client, &args.registrar_key).await?;
+    let registrar = Registrar::new(&client, key).await?;
+    if !context
+        .console
+        .confirm_if_typed(&format!("Cast these {voters} ballots?"))?
+    {
+        return Err(Failure::not_confirmed("--yes"));
+    }
     let mut booth = Booth::new(&client, &election, seats, registrar).await?;
     let mut stop = StopSignals::new()?;
     let voted = tokio::select! {
@@ -125,18 +131,6 @@ pub(crate) async fn run(context: &mut Context<'_>, args: &ImportArgs) -> Result<
     let told = render_results(&results, &election)?;
     context.console.note(told);
     Ok(())
-}
-
-/// A cluster's ballots cannot leave a candidate out of the comparisons. Fails if that would change the order of the candidates.
-fn rank_unjudged_last(election: &mut Election, method: RankedMethod) -> Result<(), Failure> {
-    let order = election.schulze().order();
-    election.ballots.rank_unjudged_last();
-    if method != RankedMethod::Condorcet || election.schulze().order() == order {
-        return Ok(());
-    }
-    let text = "the result depends on the cells with \"No opinion\", which a cluster can only count as the last rank";
-    Err(Failure::say(Exit::Failed, text)
-        .advise(format_args!("add --no-opinion-last, or {COUNT_IT}")))
 }
 
 /// Fails if the user has named a space, and so expects that only its members see the election.

@@ -8,7 +8,6 @@ use aegis_ledger::count::OPTIONS_MAX;
 use super::column::{Column, is_time};
 use super::commas::goes_on;
 use super::heading::{bracketed, has_word, letters};
-use super::identity::IdentityKind;
 use super::lists::NameList;
 use super::questions::{Certainty, QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
@@ -16,13 +15,6 @@ use super::voters::may_be_weights;
 use crate::names::NAME_CHARS_MAX;
 use crate::{CellContent, ReadOptions};
 
-/// Headings of columns about the voter whose cells can repeat.
-#[rustfmt::skip]
-const PERSONAL: [&str; 22] = [
-    "firstname", "secondname", "middlename", "lastname", "surname", "givenname", "familyname", "forename", "vorname",
-    "nachname", "prénom", "nom", "nombre", "apellido", "ip", "ipaddress", "ballotstyle", "batch", "batchid", "address",
-    "address1", "address2",
-];
 #[rustfmt::skip]
 const COMMENT_WORDS: [&str; 14] = [
     "comment", "comments", "remark", "remarks", "feedback", "note", "notes", "why", "reason", "else", "suggestions",
@@ -37,24 +29,13 @@ pub(super) fn is_beside_the_vote(column: &Column) -> bool {
     let is_choice = column.answers().nth(1).is_some() && is_mostly_repeated(column);
     let has_times =
         !column.is_empty() && !is_choice && column.examples.iter().all(|cell| is_time(cell));
-    let has_addresses = column.identities.len() > 0;
-    let heading = letters(&column.heading);
-    let is_personal = [
-        "yourname",
-        "yourfirstname",
-        "yourlastname",
-        "yourfullname",
-        "youremail",
-    ]
-    .iter()
-    .any(|it| heading.contains(it));
+    let has_addresses = column.identities.has_addresses();
     let is_other =
         bracketed(&column.heading).is_some_and(|(_, name)| has_word(name, &["other", "sonstiges"]));
     column.is_id()
-        || column.is_called(&PERSONAL)
-        || column.identities.kind != IdentityKind::Address
+        || column.names_voters()
         || ((has_times || has_addresses) && !column.asks())
-        || is_personal
+        || letters(&column.heading).trim_end_matches(char::is_numeric) == "address"
         || (is_other && !repeats(column))
         || is_comment(column)
 }

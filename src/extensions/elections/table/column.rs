@@ -1,13 +1,16 @@
 //! What a column of a table contains.
 
+use aegis_spreadsheets::HeadingKind;
 use hashbrown::HashMap;
 
 use super::form::FormHeading;
 use super::heading::{bracketed, has_word, letters, names_choice, rank};
-use super::identity::{Identities, IdentityKind, is_address};
+use super::identity::{Identities, is_address};
 use super::scale::{direction, labelled};
+use super::ticks::has_ticks;
+use crate::ReadFlag;
 use crate::fault::{FileFault, quoted};
-use crate::names::key;
+use crate::names::{key, name};
 
 /// The number of different cells that are kept of each column.
 const EXAMPLES_MAX: usize = 16;
@@ -44,13 +47,17 @@ const EMPTY_OR_OPTION: [&str; 7] = [
     "abstain",
     "abstention",
 ];
-/// Headings of columns whose numbers identify a ballot or where it was cast.
-const IDS: [&str; 13] = [
+/// Headings of columns that identify a ballot or where it was cast.
+const IDS: [&str; 17] = [
+    "ip",
+    "ipaddress",
+    "ballotstyle",
+    "batch",
+    "batchid",
     "id",
     "ballot",
     "ballotid",
     "voter",
-    "voterid",
     "nr",
     "overvoterank",
     "responseid",
@@ -86,6 +93,8 @@ pub(super) enum ColumnRole {
     Ignored,
     /// A form program has added it.
     Form,
+    /// `--question` names other columns.
+    Outside,
 }
 
 /// A column, with statistics about its cells.
@@ -98,6 +107,8 @@ pub(super) struct Column {
     pub(super) code: String,
     /// Whether the heading is like `Question [Ann]`, so that a number with any label is a rank.
     pub(super) is_in_grid: bool,
+    /// Whether another column has the same heading.
+    pub(super) has_namesake: bool,
     pub(super) identities: Identities,
     pub(super) has_no_opinion: bool,
     /// The letters and digits of the heading, in lower case.
@@ -106,6 +117,7 @@ pub(super) struct Column {
     /// The number of cells with a rank or another number.
     pub(super) numbers: u64,
     pub(super) texts: u64,
+    pub(super) sum: f64,
     /// The number of cells with the rank 1.
     pub(super) firsts: u64,
     /// The first cell with a word for "not ranked".
@@ -118,8 +130,8 @@ pub(super) struct Column {
     pub(super) examples: Vec<String>,
     /// The last number, and how many numbers were greater by 1 than the one before.
     steps: (Option<u64>, u64),
-    /// The kinds of the first different cells. Most columns repeat a few cells, and to find a kind takes long.
-    kinds: HashMap<Box<str>, CellKind>,
+    /// The kinds and counts of the first different cells. Most columns repeat a few cells, and to find a kind takes long.
+    kinds: HashMap<Box<str>, (CellKind, u32)>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -151,6 +163,14 @@ impl CellKind {
         }
     }
 
+    fn number(self, text: &str) -> Option<f64> {
+        match self {
+            Self::Whole(number) => Some(u32::try_from(number).map_or(f64::MAX, f64::from)),
+            Self::OtherNumber => number(text),
+            _ => None,
+        }
+    }
+
     const fn whole(self) -> Option<u64> {
         match self {
             Self::Whole(number) => Some(number),
@@ -175,6 +195,18 @@ fn number(text: &str) -> Option<f64> {
 /// Whether a cell has a date with the time of day.
 pub(super) fn is_time(cell: &str) -> bool {
     cell.contains(':') && cell.bytes().filter(u8::is_ascii_digit).count() >= 7
+}
+
+/// Whether a text has a date or a time of day, like `4 March 2027` or `10:00`.
+pub(super) fn is_date(text: &str) -> bool {
+    text.split(|char: char| !char.is_ascii_digit())
+        .filter(|digits| !digits.is_empty())
+        .count()
+        > 1
+}
+
+pub(super) fn numbered(column: usize) -> String {
+    format!("column {}", column + 1)
 }
 
 pub(super) fn is_no_opinion(cell: &str) -> bool {
@@ -219,17 +251,21 @@ impl Column {
         if text.is_empty() {
             return;
         }
-        let kind = match self.kinds.get(text) {
-            Some(kind) => *kind,
+        let kind = match self.kinds.get_mut(text) {
+            Some((kind, count)) => {
+                *count += 1;
+                *kind
+            }
             None => self.examine_new_cell(text),
         };
         if kind == CellKind::Unranked {
             return;
         }
         let found = kind.whole();
-        if kind == CellKind::Address || self.identities.kind != IdentityKind::Address {
-            self.identities.add(text);
+        if kind == CellKind::Address || self.identities.kind.is_some() {
+            self.identities.add(text, line);
         }
+        self.sum += kind.number(text).unwrap_or(0.0);
         let cell = || Cell {
             line,
             text: quoted(text),
@@ -271,13 +307,13 @@ impl Column {
             self.examples.push(text.to_owned());
         }
         if self.kinds.len() < KINDS_MAX {
-            self.kinds.insert(text.into(), kind);
+            self.kinds.insert(text.into(), (kind, 1));
         }
         kind
     }
 
     fn kind(&self, text: &str) -> CellKind {
-        let known = self.kinds.get(text).copied();
+        let known = self.kinds.get(text).map(|(kind, _)| *kind);
         known.unwrap_or_else(|| match text {
             "" => CellKind::Unranked,
             text => CellKind::of(text, self.is_in_grid),
@@ -292,10 +328,8 @@ impl Column {
     /// Returns the number in a cell of this column, or `None` for no choice.
     pub(super) fn score(&self, text: &str) -> Result<Option<f64>, FileFault> {
         match self.kind(text) {
-            CellKind::Unranked => Ok(None),
-            CellKind::Whole(score) => Ok(Some(u32::try_from(score).map_or(f64::MAX, f64::from))),
-            CellKind::OtherNumber => Ok(number(text)),
             CellKind::Text | CellKind::Address => Err(self.odd_cell(text, "a number", "")),
+            kind => Ok(kind.number(text)),
         }
     }
 
@@ -311,6 +345,43 @@ impl Column {
             expected,
             hint,
         }
+        .or_any(
+            (text == "0" || self.number(text).is_none())
+                .then(|| ReadFlag::Replace(text.to_owned(), String::new())),
+        )
+        .or([ReadFlag::Ignore(self.reference())])
+    }
+
+    pub(super) fn number(&self, text: &str) -> Option<f64> {
+        self.kind(text).number(text)
+    }
+
+    /// Counts the cells that meet a condition, among the first different ones.
+    pub(super) fn count(&self, holds: impl Fn(&str) -> bool) -> u32 {
+        self.kinds
+            .iter()
+            .filter(|(text, _)| holds(text))
+            .map(|(_, (_, count))| count)
+            .sum()
+    }
+
+    /// The text by which an option names this column and no other.
+    pub(super) fn reference(&self) -> String {
+        match self.has_namesake || !name(&self.heading).is_ok_and(|it| it == self.heading) {
+            true => numbered(self.at),
+            false => self.heading.clone(),
+        }
+    }
+
+    /// Whether the column has the voters' accounts or names. Above ticks or ranks, a word for "name" is a candidate.
+    pub(super) fn names_voters(&self) -> bool {
+        match self.identities.kind {
+            None | Some(HeadingKind::Person) => false,
+            Some(HeadingKind::Account | HeadingKind::Token) => true,
+            Some(_) => {
+                self.is_empty() || self.is_serial() || (self.firsts == 0 && !has_ticks(self))
+            }
+        }
     }
 
     /// The first different cells that say something, in no order.
@@ -318,7 +389,7 @@ impl Column {
         let kinds = self
             .kinds
             .iter()
-            .filter(|(_, kind)| **kind != CellKind::Unranked);
+            .filter(|(_, (kind, _))| *kind != CellKind::Unranked);
         kinds.map(|(text, _)| &**text)
     }
 
@@ -335,7 +406,7 @@ impl Column {
     /// The heading, or the position if there is none.
     pub(super) fn label(&self) -> String {
         match self.heading.is_empty() {
-            true => format!("column {}", self.at + 1),
+            true => numbered(self.at),
             false => self.heading.clone(),
         }
     }
@@ -365,6 +436,6 @@ impl Column {
     }
 
     pub(super) fn is_about_voter(&self) -> bool {
-        self.is_id() || has_word(&self.heading, &VOTER_WORDS)
+        self.is_id() || self.identities.kind.is_some() || has_word(&self.heading, &VOTER_WORDS)
     }
 }

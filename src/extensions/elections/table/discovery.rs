@@ -4,9 +4,10 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::answers::{self, is_beside_the_vote};
-use super::column::{Column, ColumnRole, is_unranked};
-use super::heading::{ChoiceColumns, bracketed, is_proper, points};
+use super::column::{Column, ColumnRole};
+use super::heading::{ChoiceColumns, bracketed, points};
 use super::lists::NameList;
+use super::places::irregular_ballots;
 use super::questions::{Certainty, QuestionLayout, TableQuestion};
 use super::scale::{BestNumber, asks_for_ratings, direction};
 use super::survey::ElectionTable;
@@ -58,26 +59,29 @@ pub(super) fn find(table: &ElectionTable<'_>) -> Result<Vec<TableQuestion>, File
         let mut columns = series.columns.iter().map(|at| &table.columns[*at]);
         let is_unsaid = question.is_none() && table.options.cells.is_none();
         if is_unsaid && series.are_bare && columns.any(|column| column.numbers > 0) {
-            return Err(FileFault::Ambiguous);
+            return Err(FileFault::Ambiguous.or_cells(&[CellContent::Ranks, CellContent::Choices]));
         }
-        match question {
-            // A number in one heading says nothing, as in `First name`.
-            Some(question) if question.columns.len() == 1 && !series.are_questions() => {}
-            Some(question)
-                if question.certainty == Certainty::Possible
-                    && table
-                        .pick(&question.columns)
-                        .into_iter()
-                        .any(is_beside_the_vote) => {}
-            Some(question) if series.are_questions() && !is_ranking(table, &question) => {
-                let columns = question.columns.iter().map(|at| &table.columns[*at]);
-                let columns = columns.filter(|column| column.texts > column.numbers);
-                questions.extend(columns.map(|column| TableQuestion {
-                    certainty: Certainty::Possible,
-                    ..answers::of_column(column, table.options)
-                }));
-            }
-            question => questions.extend(question),
+        let Some(question) = question.filter(|it| it.columns.len() > 1) else {
+            continue;
+        };
+        let columns = table.pick(&question.columns);
+        if is_ranking(table, &question) {
+            questions.push(TableQuestion {
+                is_numbered: true,
+                ..question
+            });
+        } else if !columns.iter().any(|it| is_beside_the_vote(it))
+            && !columns
+                .iter()
+                .all(|it| it.is_empty() || ticks::has_signs(it))
+        {
+            let columns = columns
+                .into_iter()
+                .filter(|column| column.texts > column.numbers);
+            questions.extend(columns.map(|column| TableQuestion {
+                certainty: Certainty::Possible,
+                ..answers::of_column(column, table.options)
+            }));
         }
     }
     taken = columns_of(&questions);
@@ -130,16 +134,20 @@ fn of_points(table: &ElectionTable<'_>) -> Vec<TableQuestion> {
     questions.collect()
 }
 
-/// Whether columns have the same names, and hardly any row has its first name twice.
+/// Whether columns have the same names, and hardly any ballot repeats one or lacks a first choice.
 fn is_ranking(table: &ElectionTable<'_>, question: &TableQuestion) -> bool {
-    let [first, second, ..] = question.columns[..] else {
-        return false;
+    let (repeating, skipping) = irregular_ballots(table, &question.columns);
+    let columns = table.pick(&question.columns);
+    let names = BTreeSet::from_iter(columns.iter().flat_map(|it| it.answers()));
+    // Two answers are more likely those to motions.
+    let tolerated = if names.len() > 2 {
+        table.sample.len() / 10
+    } else {
+        0
     };
-    let repeating = table
-        .sample
-        .iter()
-        .filter(|row| !is_unranked(row.cell(first)) && row.cell(first) == row.cell(second));
-    question.certainty == Certainty::Certain && repeating.count() * 10 <= table.sample.len()
+    (names.len() > 2 && table.options.cells.is_some())
+        || columns[0].numbers > columns[0].texts
+        || (question.certainty == Certainty::Certain && repeating + skipping <= tolerated)
 }
 
 fn columns_of(questions: &[TableQuestion]) -> BTreeSet<usize> {
@@ -150,13 +158,21 @@ fn columns_of(questions: &[TableQuestion]) -> BTreeSet<usize> {
         .collect()
 }
 
-/// Returns the question of numbered headings, unless their cells are ranks.
+/// Returns the question of numbered headings, unless their cells are ranks or ticks.
 fn of_series(table: &ElectionTable<'_>, series: &ChoiceColumns) -> Option<TableQuestion> {
     let columns = table.pick(&series.columns);
     let texts: u64 = columns.iter().map(|column| column.texts).sum();
     let numbers: u64 = columns.iter().map(|column| column.numbers).sum();
     let has_choices = series.are_said() || table.options.cells == Some(CellContent::Choices);
-    if texts <= numbers && !(numbers > 0 && has_choices) {
+    let wants_ticks = match series.are_said() {
+        true => table.options.cells == Some(CellContent::Approvals),
+        false => table.options.wants_approvals() || !table.options.candidates.is_empty(),
+    };
+    let has_ticks = wants_ticks
+        && columns
+            .iter()
+            .all(|it| ticks::has_ticks(it) || ticks::has_marks(it));
+    if has_ticks || (texts <= numbers && !(numbers > 0 && has_choices)) {
         return None;
     }
     let certainty = match columns.as_slice() {
@@ -236,19 +252,11 @@ fn grids(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<TableQuestio
 fn of_plain_ranks(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Option<TableQuestion> {
     let columns = table.columns.iter().filter(|column| match column.role {
         ColumnRole::Open => !taken.contains(&column.at) && ranks::is_candidate(column),
-        role => role == ColumnRole::Candidate,
+        role => role == ColumnRole::Candidate && !taken.contains(&column.at),
     });
     let mut columns: Vec<_> = columns.collect();
     // A heading with a question mark is a question of its own, unless its numbers can be ranks among the others.
-    let rows = table.sample.iter();
-    let proper = rows.filter(|row| {
-        is_proper(
-            columns
-                .iter()
-                .map(|it| it.rank(row.cell(it.at)).unwrap_or(0)),
-        )
-    });
-    if proper.count() * 2 <= table.sample.len() {
+    if !ranks::are_rankings(table, &columns) {
         let is_asked = |column: &Column| {
             column.role == ColumnRole::Open && (column.asks() || !column.code.is_empty())
         };

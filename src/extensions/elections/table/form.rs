@@ -7,7 +7,9 @@ use std::collections::BTreeMap;
 
 use aegis_spreadsheets::SheetRow;
 
+use super::column::numbered;
 use super::heading::letters;
+use super::ticks::is_mark;
 
 const MICROSOFT: &str = "id starttime completiontime email name lastmodifiedtime totalpoints quizfeedback gradepostedtime";
 const SURVEY_MONKEY: &str = "respondentid collectorid startdate enddate datecreated datemodified ipaddress emailaddress \
@@ -141,7 +143,7 @@ impl TableHead {
             Some(FormProgram::Qualtrics) => {
                 (head.status, head.submitted) = (find(&["status"]), find(&["finished"]));
                 let id = find(&["responseid"]).unwrap_or(0);
-                for row in below {
+                for row in below.iter().take(2) {
                     if row.cell(id).starts_with("{\"ImportId\"") {
                         head.rows.push(row.clone());
                     } else if head.rows.len() == 1 && row.cell(id).contains(' ') {
@@ -159,9 +161,49 @@ impl TableHead {
                         .for_each(|heading| heading.is_own = true);
                 }
             }
-            _ => {}
+            _ => head.add_times(below),
         }
         head
+    }
+
+    /// Numbers the columns of a table without headings.
+    pub(super) fn missing(rows: &[SheetRow]) -> Self {
+        let width = rows.iter().map(SheetRow::width).max().unwrap_or(0);
+        let headings = (0..width).map(|at| FormHeading {
+            text: numbered(at),
+            ..FormHeading::default()
+        });
+        Self {
+            headings: headings.collect(),
+            ..Self::default()
+        }
+    }
+
+    /// Polls for a date have rows for months, days and times, with nothing above the voters' names. A day can span columns.
+    fn add_times(&mut self, below: &[SheetRow]) {
+        let is_day = |cell: &str| cell.is_empty() || cell.contains(char::is_numeric);
+        let has_days = self.rows[0].cell(0).is_empty() && self.rows[0].cells().all(is_day);
+        let is_heading = |row: &&SheetRow| row.cell(0).is_empty() && !row.cells().any(is_mark);
+        let (times, ballots) = below.split_at(below.iter().take_while(is_heading).count());
+        if !has_days
+            || !ballots
+                .first()
+                .is_some_and(|row| !row.cell(0).is_empty() && row.cells().skip(1).any(is_mark))
+        {
+            return;
+        }
+        for row in times {
+            let mut day = String::new();
+            for (heading, time) in self.headings.iter_mut().zip(row.cells()) {
+                if !heading.text.is_empty() {
+                    day.clone_from(&heading.text);
+                }
+                if !time.is_empty() {
+                    heading.text = format!("{day} {time}");
+                }
+            }
+            self.rows.push(row.clone());
+        }
     }
 
     /// SurveyMonkey writes a question above its first column, and the options into a second row.
@@ -225,7 +267,7 @@ impl TableHead {
     }
 
     pub(super) fn last_line(&self) -> u64 {
-        self.rows.last().map_or(1, SheetRow::line)
+        self.rows.last().map_or(0, SheetRow::line)
     }
 
     pub(super) fn is_preview(&self, row: &SheetRow) -> bool {

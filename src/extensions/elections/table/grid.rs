@@ -1,24 +1,26 @@
-//! Reads a question with a column for each candidate: finds out what the cells mean, and casts the ballots.
+//! Finds out what the cells mean in a question with a column for each candidate.
 
+use aegis_spreadsheets::is_total;
+
+use super::cast::CellReading;
 use super::column::{Column, ColumnRole, is_no_opinion};
 use super::form::FormProgram;
 use super::heading::bracketed;
-use super::questions::{CellReading, QuestionLayout, TableQuestion, unclear};
-use super::survey::{ElectionTable, TOTALS};
-use super::ticks::{self, TickedCells};
+use super::questions::{QuestionLayout, TableQuestion, unclear};
+use super::survey::ElectionTable;
+use super::ticks;
 use super::voters::VoterColumns;
 use super::{ranks, scores, snapshot};
-use crate::ballots::{Ballots, check_candidates};
+use crate::CellContent;
+use crate::ballots::check_candidates;
 use crate::fault::{FileFault, UncountableFile};
 use crate::names::name;
-use crate::{CellContent, Election};
 
-pub(super) fn parse(
+pub(super) fn guess(
     table: &ElectionTable<'_>,
     question: &TableQuestion,
     voters: &VoterColumns,
-    mut ballots: Ballots,
-) -> Result<(Election, CellReading), UncountableFile> {
+) -> Result<CellReading, UncountableFile> {
     let at_head = |fault: FileFault| fault.at(table.head);
     let columns = table.pick(&question.columns);
     if columns.len() < 2 {
@@ -36,35 +38,16 @@ pub(super) fn parse(
         false => CellContent::Ranks,
     });
     check(table, question, voters, (cells, said.is_some()))?;
-    let names = names(table, &columns).map_err(at_head)?;
-    let (mut ranks, mut ticked) = (Vec::new(), TickedCells::new(&columns));
-    table.ballots(|row| {
-        let voters = voters.of(row)?;
-        match cells {
-            CellContent::Shares => scores::divide(row, &columns, voters, &mut ballots)?,
-            CellContent::Approvals => ballots.cast(voters, &[ticked.of(row)?]),
-            CellContent::Scores => {
-                scores::order(row, &columns, &mut ranks)?;
-                ballots.cast(voters, &ranks);
-            }
-            CellContent::Ranks | CellContent::Choices => {
-                let unjudged = ranks::order(row, &columns, &mut ranks);
-                ballots.cast_judged(voters, &ranks, unjudged);
-            }
-        }
-        Ok(())
-    })?;
+    let candidates = names(table, &columns, &question.prefix).map_err(at_head)?;
     let mut words = columns
         .iter()
         .filter_map(|column| column.unranked.as_deref());
-    if let Some(word) = words.find(|word| {
+    let word = words.find(|word| {
         cells != CellContent::Approvals && !(cells == CellContent::Ranks && is_no_opinion(word))
-    }) {
-        let remark = format!(
+    });
+    let remark = word.map(|word| format!(
             "Cells like {word:?} count as empty: the candidate comes after all that the ballot ranks."
-        );
-        ballots.remarks.file.push(remark);
-    }
+        ));
     let meaning = match cells {
         CellContent::Shares => "the shares of each voter's weight",
         CellContent::Approvals => "ticks",
@@ -72,10 +55,13 @@ pub(super) fn parse(
         _ if said.is_some() => "ranks, 1 is best",
         _ => "ranks, 1 is best (if the highest is, add --cells scores)",
     };
-    Ok((
-        ballots.into_election(None, names).map_err(at_head)?,
-        (cells, meaning),
-    ))
+    Ok(CellReading {
+        content: cells,
+        meaning,
+        candidates,
+        choices: None,
+        remarks: Vec::from_iter(remark),
+    })
 }
 
 /// Tests the reading on the cells.
@@ -99,7 +85,10 @@ fn check(
         _ => {}
     }
     if let Some(sum) = columns.iter().find(|it| {
-        cells != CellContent::Ranks && it.role == ColumnRole::Open && it.is_called(&TOTALS)
+        cells != CellContent::Ranks
+            && it.role == ColumnRole::Open
+            && it.numbers > 0
+            && is_total(&it.heading)
     }) {
         return Err(at_head(unclear(sum)));
     }
@@ -109,7 +98,7 @@ fn check(
             && !question.others.contains(&column.at)
             && !voters.contains(column.at)
     });
-    ranks::check_others(others, question.layout).map_err(at_head)?;
+    ranks::check_others(others, question).map_err(at_head)?;
     // High numbers in one column alone are more likely something else than a candidate's.
     if is_guess {
         scores::check_numbers(table, &columns, 2).map_err(at_head)?;
@@ -124,7 +113,11 @@ fn check(
 }
 
 /// Returns the candidates' names, without the question if all headings have the same.
-fn names(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<Vec<String>, FileFault> {
+fn names(
+    table: &ElectionTable<'_>,
+    columns: &[&Column],
+    prefix: &str,
+) -> Result<Vec<String>, FileFault> {
     if table.is_from(FormProgram::Snapshot) {
         let numbers = columns.iter().map(|column| snapshot::option_number(column));
         return numbers
@@ -136,6 +129,9 @@ fn names(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<Vec<String>, 
     let inner = parts.filter(|parts| parts.windows(2).all(|pair| pair[0].0 == pair[1].0));
     match inner {
         Some(parts) => parts.into_iter().map(|(_, inner)| name(inner)).collect(),
-        None => columns.iter().map(|column| name(&column.label())).collect(),
+        None => columns
+            .iter()
+            .map(|column| name(column.label().trim_start_matches(prefix)))
+            .collect(),
     }
 }

@@ -33,8 +33,6 @@ const PLACE_WORDS: [&str; 15] = [
 const POINT_WORDS: [&str; 10] = [
     "point", "points", "pt", "pts", "star", "stars", "punkt", "punkte", "punto", "puntos",
 ];
-/// Words before the number of a question.
-const QUESTION_WORDS: [&str; 3] = ["q", "question", "frage"];
 /// The length of the part of a heading that is searched, in bytes. A file without line ends is a single heading.
 const HEADING_BYTES_MAX: usize = 200;
 /// The most numbers of a heading that are tried as the number of its choice.
@@ -53,9 +51,7 @@ pub(super) struct ChoiceColumns {
 /// How clearly a heading says that one of its numbers is that of a choice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum ChoiceWording {
-    /// `Q1`, which can also be a question of its own
-    Question,
-    /// `Option 1`
+    /// `Option 1` or `Q1`, which can also be a candidate or a question of its own
     Unsaid,
     /// `1. Wahl`, but also the first number of `Ward 1 choice 2`
     Likely,
@@ -123,11 +119,6 @@ impl ChoiceColumns {
     pub(super) fn are_said(&self) -> bool {
         self.wording > ChoiceWording::Unsaid
     }
-
-    /// Whether the headings are like `Q1`, `Q2`.
-    pub(super) fn are_questions(&self) -> bool {
-        self.wording == ChoiceWording::Question
-    }
 }
 
 /// Returns the columns in the order of their numbers, if these are 1, 2, 3 and so on.
@@ -173,8 +164,6 @@ fn wording(words: &[HeadingWord], at: usize) -> ChoiceWording {
         ChoiceWording::Said
     } else if is_next {
         ChoiceWording::Likely
-    } else if before.is_some_and(|word| QUESTION_WORDS.contains(&word.text.as_str())) {
-        ChoiceWording::Question
     } else {
         ChoiceWording::Unsaid
     }
@@ -228,6 +217,22 @@ pub(super) fn points(heading: &str) -> Option<(u64, String)> {
 /// Splits a heading like `Rank them [Ann]` into the question and the name.
 pub(super) fn bracketed(heading: &str) -> Option<(&str, &str)> {
     heading.strip_suffix(']')?.rsplit_once('[')
+}
+
+/// Returns the question in a heading like `Chair!!Ann` or `Chair: Ann`, without and with the signs after it.
+pub(super) fn prefix(heading: &str) -> Option<(&str, &str)> {
+    let end = heading
+        .find(['!', ':', '_', '|', '/', '?', '–'])
+        .into_iter()
+        .chain(heading.find(" - "))
+        .min()?;
+    let name = heading[end..].trim_start_matches(|char: char| !char.is_alphanumeric());
+    name.starts_with(char::is_alphabetic).then(|| {
+        (
+            heading[..end].trim_end(),
+            &heading[..heading.len() - name.len()],
+        )
+    })
 }
 
 /// The letters and digits of a heading, in lower case.

@@ -48,7 +48,7 @@ impl NameList {
     /// Recognizes a column of lists. Also returns whether it is certain that they are ballots.
     pub(super) fn of(column: &Column) -> Option<(Self, bool)> {
         let said = ListMeaning::of(column);
-        SEPARATORS.into_iter().find_map(|separator| {
+        let lists = SEPARATORS.into_iter().filter_map(|separator| {
             let meaning = if separator == '>' {
                 ListMeaning::Ranking
             } else {
@@ -64,14 +64,38 @@ impl NameList {
             let has_lists = lists.clone().count() * 2 > column.examples.len()
                 && lists.clone().any(|cell| cell.contains(separator));
             let is_complete = list.are_permutations(&column.examples);
-            // Names and comments have commas too.
-            (is_complete || (has_lists && separator != ',')).then_some((
+            // Names and comments have commas too, and `Spend > 500` is one name.
+            let is_in_names =
+                separator == ',' || (separator == '>' && list.compares_amounts(column));
+            (is_complete || (has_lists && !is_in_names)).then_some((
                 Self {
                     is_complete,
                     ..list
                 },
                 is_complete || said != ListMeaning::Unsaid,
             ))
+        });
+        // A wrong separator joins the parts of neighbours to further names.
+        lists.min_by_key(|(list, _)| {
+            let names = BTreeSet::from_iter(column.answers().flat_map(|cell| list.items(cell)));
+            (
+                !list.is_complete,
+                names.iter().any(|name| name.ends_with(';')),
+                names.len(),
+            )
+        })
+    }
+
+    fn compares_amounts(self, column: &Column) -> bool {
+        let is_amount = |item: &str| {
+            item.chars()
+                .find(|it| it.is_alphanumeric())
+                .is_some_and(char::is_numeric)
+        };
+        column.answers().all(|cell| {
+            self.items(cell)
+                .enumerate()
+                .all(|(at, item)| is_amount(item) == (at > 0))
         })
     }
 

@@ -2,20 +2,23 @@
 
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_spreadsheets::SheetRow;
-use hashbrown::HashMap;
+use hashbrown::{HashMap, HashSet};
 
+use super::cast::CellReading;
 use super::column::{Column, ColumnRole};
 use super::commas::{CommaParts, InnerCommas, share_a_part};
 use super::heading::{names_choice, rank};
 use super::lists::{ListMeaning, NameList};
-use super::questions::{CellReading, Certainty, QuestionLayout, TableQuestion, unplaced};
-use super::spellings::{CellMeaning, NamedCandidates};
+use super::questions::{Certainty, QuestionLayout, TableQuestion, as_choices, unplaced};
+use super::ranks::PATTERN_ROWS_LEAST;
+use super::spellings::{CellMeaning, NamedCandidates, is_name};
 use super::survey::ElectionTable;
+use super::ticks::{are_ticks, may_be_motion};
+use super::titles::no_headings;
 use super::voters::VoterColumns;
-use crate::ballots::Ballots;
+use crate::CellContent;
 use crate::fault::{FileFault, UncountableFile, quoted};
-use crate::names::{are_similar, name};
-use crate::{CellContent, Election};
+use crate::names::name;
 
 /// The most different cells of a table: each candidate, and many combinations of candidates.
 const CELLS_MAX: usize = 4_096;
@@ -31,28 +34,33 @@ const TOO_MANY_CHOICES: FileFault = FileFault::TooMany {
 struct ChoiceCells {
     /// The cells, in the order in which they first appear.
     cells: Vec<String>,
-    /// The position of each cell in `cells`.
-    positions: HashMap<String, usize>,
+    known: HashSet<String>,
+}
+
+pub(super) struct NamedChoices {
+    pub(super) reader: ChoiceReader,
+    pub(super) meanings: HashMap<String, CellMeaning>,
+    pub(super) order: ListMeaning,
 }
 
 /// Takes the choices from the cells of a question.
-struct ChoiceReader<'q> {
-    columns: &'q [usize],
+pub(super) struct ChoiceReader {
+    columns: Vec<usize>,
     list: Option<NameList>,
     commas: Option<InnerCommas>,
 }
 
-/// Reads the rows twice, since only all cells together show what each of them means.
-pub(super) fn parse(
+/// Reads all rows, since only all cells together show what each of them means.
+pub(super) fn guess(
     table: &ElectionTable<'_>,
     question: &TableQuestion,
     voters: &VoterColumns,
-    mut ballots: Ballots,
-) -> Result<(Election, CellReading), UncountableFile> {
+) -> Result<CellReading, UncountableFile> {
     let at_head = |fault: FileFault| fault.at(table.head);
     if question.columns.len() > CHOICES_MAX {
         return Err(at_head(TOO_MANY_CHOICES));
     }
+    check_are_rankings(table, question).map_err(at_head)?;
     let reader = ChoiceReader::new(table, question)?;
     let mut written = ChoiceCells::default();
     table.ballots(|row| {
@@ -72,36 +80,15 @@ pub(super) fn parse(
         && question.columns.len() == 1
         && question.certainty <= Certainty::Plain;
     if is_one_answer && table.options.cells.is_none() && share_a_part(&candidates.names) {
-        return Err(at_head(FileFault::UnclearCommas {
-            column: quoted(&question.name),
-        }));
-    }
-    let meaning = meaning(table, question, reader.list);
-    let mut ranks = Vec::new();
-    table.ballots(|row| {
-        let voters = voters.of(row)?;
-        ranks.clear();
-        for cell in reader.choices(row)? {
-            let CellMeaning::Candidates(rank) = candidates.meanings[written.positions[cell]] else {
-                // The voter's choice is unknown, so the ballot ends here.
-                ballots.remarks.unnamed += voters.heads;
-                break;
-            };
-            ranks.push(rank);
-        }
-        let named = || ranks.iter().map(|rank| rank.len()).sum::<usize>();
-        match meaning {
-            ListMeaning::Unsaid if (1..candidates.names.len()).contains(&named()) => {
-                return Err(FileFault::UnclearLists {
-                    column: quoted(&question.name),
-                });
+        return Err(at_head(
+            FileFault::UnclearCommas {
+                column: quoted(&question.name),
             }
-            ListMeaning::Approval => ballots.cast(voters, &[ranks.iter().copied().collect()]),
-            ListMeaning::Ranking | ListMeaning::Unsaid => ballots.cast(voters, &ranks),
-        }
-        Ok(())
-    })?;
-    let reading = match (meaning, reader.list, question.columns.len()) {
+            .or_cells(&[CellContent::Approvals, CellContent::Choices]),
+        ));
+    }
+    let order = meaning(table, question, reader.list);
+    let (content, meaning) = match (order, reader.list, question.columns.len()) {
         (ListMeaning::Approval, ..) => (CellContent::Approvals, "approvals, in no order"),
         (_, Some(_), _) => (CellContent::Ranks, "rankings, the first name is best"),
         (_, None, 1) => (CellContent::Choices, "one choice"),
@@ -110,21 +97,84 @@ pub(super) fn parse(
         }
         _ => (CellContent::Choices, "choices, the best first"),
     };
-    ballots.remarks.file.extend(candidates.remarks);
+    let mut remarks = candidates.remarks;
     let joined = candidates
         .names
         .iter()
         .filter(|name| reader.commas.is_some() && name.contains(','));
-    ballots.remarks.file.extend(joined.map(|name| {
+    remarks.extend(joined.map(|name| {
         format!("{name:?} counts as one candidate, since no cell has a part of it alone.")
     }));
-    ballots.allows_one = question.columns.len() == 1;
-    let mut election = ballots
-        .into_election(None, candidates.names)
-        .map_err(at_head)?;
-    let similar = remarks_on_similar_names(&election);
-    election.remarks.file.extend(similar);
-    Ok((election, reading))
+    let meanings = written.cells.into_iter().zip(candidates.meanings).collect();
+    let choices = Some(NamedChoices {
+        reader,
+        meanings,
+        order,
+    });
+    Ok(CellReading {
+        content,
+        meaning,
+        candidates: candidates.names,
+        choices,
+        remarks,
+    })
+}
+
+pub(super) fn unclear_lists(question: &TableQuestion) -> FileFault {
+    FileFault::UnclearLists {
+        column: quoted(&question.name),
+    }
+    .or_cells(&[
+        CellContent::Approvals,
+        CellContent::Ranks,
+        CellContent::Choices,
+    ])
+}
+
+/// Counts the ballots of the sample that name somebody twice, and those that only lack a first choice.
+pub(super) fn irregular_ballots(table: &ElectionTable<'_>, columns: &[usize]) -> (usize, usize) {
+    let (mut repeating, mut skipping) = (0, 0);
+    for row in &table.sample {
+        let mut names = columns
+            .iter()
+            .take(row.width())
+            .map(|at| row.cell(*at))
+            .filter(|cell| is_name(cell));
+        let mut seen = HashSet::new();
+        if names.any(|name| !seen.insert(name)) {
+            repeating += 1;
+        } else if !seen.is_empty() && !is_name(row.cell(columns[0])) {
+            skipping += 1;
+        }
+    }
+    (repeating, skipping)
+}
+
+/// Refuses headings like `Choice 1` above cells that cannot be rankings. Some voters do repeat a name.
+fn check_are_rankings(
+    table: &ElectionTable<'_>,
+    question: &TableQuestion,
+) -> Result<(), FileFault> {
+    let (options, columns) = (table.options, table.pick(&question.columns));
+    if columns.len() < 2
+        || options.cells.or(question.cells).is_some()
+        || !options.choices.is_empty()
+    {
+        return Ok(());
+    }
+    let (repeating, _) = irregular_ballots(table, &question.columns);
+    let has_names =
+        columns.iter().any(|column| may_be_motion(column)) && repeating * 2 <= table.sample.len();
+    let has_marks =
+        are_ticks(table, &columns) && !has_names && columns[1..].iter().any(|it| !it.is_empty());
+    match has_marks || repeating >= table.sample.len().max(PATTERN_ROWS_LEAST) {
+        true => Err(FileFault::NoRankings.or_cells(&[if has_marks {
+            CellContent::Approvals
+        } else {
+            CellContent::Choices
+        }])),
+        false => Ok(()),
+    }
 }
 
 /// Says whether the order of the choices means something.
@@ -145,12 +195,9 @@ fn meaning(
     }
 }
 
-impl<'q> ChoiceReader<'q> {
-    fn new(
-        table: &ElectionTable<'_>,
-        question: &'q TableQuestion,
-    ) -> Result<Self, UncountableFile> {
-        let (columns, cells) = (question.columns.as_slice(), table.options.cells);
+impl ChoiceReader {
+    fn new(table: &ElectionTable<'_>, question: &TableQuestion) -> Result<Self, UncountableFile> {
+        let (columns, cells) = (question.columns.clone(), table.options.cells);
         let list = match question.layout {
             QuestionLayout::List(list) if cells != Some(CellContent::Choices) => Some(list),
             _ => None,
@@ -168,10 +215,7 @@ impl<'q> ChoiceReader<'q> {
             // If the user says that there are lists and no cell shows where, each comma separates.
             commas = Some(parts.settle()).filter(|commas| commas.has_lists);
             if commas.is_none() && cells.is_none() {
-                return Err(FileFault::UnclearLists {
-                    column: quoted(&question.name),
-                }
-                .at(table.head));
+                return Err(unclear_lists(question).at(table.head));
             }
         }
         Ok(Self {
@@ -182,7 +226,7 @@ impl<'q> ChoiceReader<'q> {
     }
 
     /// Returns the choices of a row, the best first.
-    fn choices<'r>(&self, row: &'r SheetRow) -> Result<Vec<&'r str>, FileFault> {
+    pub(super) fn choices<'r>(&self, row: &'r SheetRow) -> Result<Vec<&'r str>, FileFault> {
         let cells = self.columns.iter().map(|at| row.cell(*at));
         let mut choices = Vec::with_capacity(OPTIONS_MAX);
         match (&self.commas, self.list) {
@@ -205,7 +249,7 @@ impl<'q> ChoiceReader<'q> {
 
 impl ChoiceCells {
     fn add(&mut self, cell: &str) -> Result<(), FileFault> {
-        if self.positions.contains_key(cell) {
+        if self.known.contains(cell) {
             return Ok(());
         }
         let found = self.cells.len();
@@ -217,7 +261,7 @@ impl ChoiceCells {
             name(cell)?;
         }
         self.cells.push(cell.to_owned());
-        self.positions.insert(cell.to_owned(), found);
+        self.known.insert(cell.to_owned());
         Ok(())
     }
 }
@@ -235,6 +279,7 @@ fn check_columns(
         .columns
         .iter()
         .map(|at| &table.columns[*at].heading)
+        .filter(|_| table.options.headings.is_none())
     {
         // In a single column without a heading, other ballots repeat the first one.
         let is_repeated =
@@ -243,9 +288,7 @@ fn check_columns(
             || is_name(heading)
             || list.is_some_and(|list| list.items(heading).any(is_name))
         {
-            return Err(FileFault::NoHeadings {
-                found: quoted(heading),
-            });
+            return Err(no_headings(heading));
         }
     }
     if table
@@ -269,30 +312,8 @@ fn check_columns(
             && !question.others.contains(&column.at)
             && !voters.contains(column.at)
     });
-    others.find(has_choices).map(unplaced).map_or(Ok(()), Err)
-}
-
-/// Names the candidates that may be one: their names are similar, and no ballot has both.
-fn remarks_on_similar_names(election: &Election) -> Vec<String> {
-    let names = election.names();
-    let pairs = (0..names.len()).flat_map(|a| (a + 1..names.len()).map(move |b| (a, b)));
-    let similar: Vec<_> = pairs
-        .filter(|(a, b)| are_similar(&names[*a], &names[*b]))
-        .collect();
-    if similar.is_empty() {
-        return Vec::new();
-    }
-    let mut together = vec![0_u64; names.len()];
-    for (ranking, _) in election.ballots.iter() {
-        let named = ranking.named().iter();
-        let all = named.clone().fold(0, |all, option| all | 1 << option.0);
-        named.for_each(|option| together[usize::from(option.0)] |= all);
-    }
-    let similar = similar
-        .into_iter()
-        .filter(|(a, b)| together[*a] & 1 << b == 0);
-    let remarks = similar.map(|(a, b)| {
-        format!("{:?} and {:?} count as two candidates. If they are one, the result can be wrong: add --replace {:?}.", names[a], names[b], format!("{}={}", names[b], names[a]))
-    });
-    remarks.collect()
+    others.find(has_choices).map_or(Ok(()), |column| {
+        Err(unplaced(column)
+            .or(as_choices(&table.pick(&question.columns)).chain(as_choices(&[column]))))
+    })
 }

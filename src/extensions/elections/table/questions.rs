@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::column::Column;
+use super::column::{Column, ColumnRole};
 use super::lists::NameList;
-use crate::CellContent;
+use super::voters::may_be_weights;
 use crate::fault::{FileFault, quoted};
+use crate::{CellContent, ReadFlag};
 
 /// The columns that together have one ballot in each row.
 #[derive(Debug)]
@@ -19,6 +20,10 @@ pub(super) struct TableQuestion {
     pub(super) cells: Option<CellContent>,
     /// The columns of the table's other questions.
     pub(super) others: BTreeSet<usize>,
+    /// Whether only numbers in the headings suggest an order, as in `Motion 1`, `Motion 2`.
+    pub(super) is_numbered: bool,
+    /// The text before the candidate in each heading.
+    pub(super) prefix: String,
     /// The name, if the user has chosen the question.
     pub(super) title: Option<String>,
 }
@@ -66,6 +71,8 @@ impl TableQuestion {
             certainty,
             cells: None,
             others: BTreeSet::new(),
+            is_numbered: false,
+            prefix: String::new(),
             title: None,
         }
     }
@@ -89,17 +96,26 @@ impl TableQuestion {
     }
 }
 
-/// What the cells of a question were taken for, as an option and in words.
-pub(super) type CellReading = (CellContent, &'static str);
-
 pub(super) fn unclear(column: &Column) -> FileFault {
     FileFault::UnclearColumn {
         column: quoted(&column.label()),
     }
+    .or_any([ReadFlag::Candidate, ReadFlag::Ignore].map(|flag| flag(column.reference())))
+    .or_any(
+        (may_be_weights(column) || column.role == ColumnRole::Count)
+            .then(|| ReadFlag::Weights(column.reference())),
+    )
 }
 
 pub(super) fn unplaced(column: &Column) -> FileFault {
     FileFault::UnplacedChoice {
         column: quoted(&column.label()),
     }
+    .or([ReadFlag::Ignore(column.reference())])
+}
+
+pub(super) fn as_choices(columns: &[&Column]) -> impl Iterator<Item = ReadFlag> {
+    columns
+        .iter()
+        .map(|column| ReadFlag::Choice(column.reference()))
 }

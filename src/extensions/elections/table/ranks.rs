@@ -5,25 +5,23 @@
 
 use std::collections::BTreeSet;
 
-use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
+use aegis_ledger::count::OPTIONS_MAX;
 use aegis_spreadsheets::SheetRow;
 
 use super::answers::is_beside_the_vote;
-use super::column::{Column, ColumnRole, is_no_opinion};
+use super::column::{Column, ColumnRole};
 use super::heading::{bracketed, is_proper, names_choice, rank};
-use super::identity::IdentityKind;
 use super::questions::{QuestionLayout, TableQuestion, unclear, unplaced};
 use super::scale::asks_for_ratings;
 use super::survey::ElectionTable;
 use super::voters::{looks_like_weights, may_be_weights};
-use crate::CellContent;
-use crate::ballots::MarkedRank;
 use crate::fault::{FileFault, UncountableFile, quoted};
+use crate::{CellContent, ReadFlag};
 
 /// The highest number that always counts as a rank. With more candidates, their number is the limit.
 const RANKS_LEAST: usize = 10;
 /// The fewest ballots that show a pattern.
-const PATTERN_ROWS_LEAST: usize = 3;
+pub(super) const PATTERN_ROWS_LEAST: usize = 3;
 /// A column with ranks and at most so many different texts is a candidate's, with unknown words for "not ranked".
 const UNKNOWN_WORDS_MAX: usize = 2;
 
@@ -34,7 +32,7 @@ pub(super) fn is_candidate(column: &Column) -> bool {
         column.is_serial() && usize::try_from(column.numbers).is_ok_and(|rows| rows > OPTIONS_MAX);
     let is_other = column.heading.is_empty()
         || column.is_id()
-        || column.identities.kind != IdentityKind::Address
+        || column.names_voters()
         || is_row_number
         || is_doubtful(column);
     !is_other && (is_unranked || has_ranks(column))
@@ -72,9 +70,9 @@ pub(super) fn complete(
     check_most(&known)?;
     let has_words = known.iter().any(|column| column.unranked.is_some());
     let has_yes = known.iter().any(|column| column.is_called(&["yes"]));
-    let others = table
-        .open()
-        .filter(|column| !question.columns.contains(&column.at));
+    let others = table.open().filter(|column| {
+        !question.columns.contains(&column.at) && !question.others.contains(&column.at)
+    });
     let (weights, others): (Vec<_>, Vec<_>) = others.partition(|column| may_be_weights(column));
     let is_candidate = |column: &&Column| {
         if !column.is_called(&["no"]) {
@@ -142,39 +140,24 @@ impl RankFit {
     }
 }
 
+/// Whether most rows have the ranks 1, 2, 3 and so on.
+pub(super) fn are_rankings(table: &ElectionTable<'_>, columns: &[&Column]) -> bool {
+    let proper = table
+        .sample
+        .iter()
+        .filter(|row| is_proper(ranks_of(row, columns).into_iter()));
+    proper.count() * 2 > table.sample.len()
+}
+
 /// The ranks in a row, with 0 for none.
-fn ranks_of(row: &SheetRow, columns: &[&Column]) -> Vec<u64> {
+pub(super) fn ranks_of(row: &SheetRow, columns: &[&Column]) -> Vec<u64> {
     columns
         .iter()
         .map(|column| column.rank(row.cell(column.at)).unwrap_or(0))
         .collect()
 }
 
-/// Sorts the candidates of a row into `ranks`. Returns those about whom the voter has no opinion.
-pub(super) fn order(
-    row: &SheetRow,
-    columns: &[&Column],
-    ranks: &mut Vec<MarkedRank>,
-) -> MarkedRank {
-    let mut unjudged = MarkedRank::default();
-    ranks.clear();
-    ranks.resize(rank_max(columns), MarkedRank::default());
-    for (option, column) in (0..).map(OptionNo).zip(columns) {
-        let cell = row.cell(column.at);
-        // `check_cells` has refused all other numbers.
-        match column
-            .rank(cell)
-            .and_then(|rank| usize::try_from(rank - 1).ok())
-        {
-            Some(at) => ranks[at].mark(option),
-            None if column.has_no_opinion && is_no_opinion(cell) => unjudged.mark(option),
-            None => {}
-        }
-    }
-    unjudged
-}
-
-fn rank_max(columns: &[&Column]) -> usize {
+pub(super) fn rank_max(columns: &[&Column]) -> usize {
     columns.len().max(RANKS_LEAST)
 }
 
@@ -188,7 +171,10 @@ pub(super) fn check_cells(columns: &[&Column]) -> Result<(), UncountableFile> {
                 Ok(_) => "if the highest number is best, add --cells scores; ",
                 Err(_) => "",
             };
-            return Err(column.odd_cell(&cell.text, "a rank", hint).at(cell.line));
+            let fault = column.odd_cell(&cell.text, "a rank", hint);
+            return Err(fault
+                .or_any((!hint.is_empty()).then_some(ReadFlag::Cells(CellContent::Scores)))
+                .at(cell.line));
         }
     }
     Ok(())
@@ -197,7 +183,7 @@ pub(super) fn check_cells(columns: &[&Column]) -> Result<(), UncountableFile> {
 /// Refuses a column that is not counted, but may have a part of the ballots.
 pub(super) fn check_others<'c>(
     others: impl Iterator<Item = &'c Column>,
-    layout: QuestionLayout,
+    question: &TableQuestion,
 ) -> Result<(), FileFault> {
     for column in others {
         let may_be_ranks = has_small_numbers(column) && has_ranks(column);
@@ -206,12 +192,14 @@ pub(super) fn check_others<'c>(
         if may_be_ranks && column.heading.is_empty() && !is_index {
             return Err(FileFault::NoHeading {
                 column: column.label(),
-            });
+            }
+            .or_any([ReadFlag::Candidate, ReadFlag::Ignore].map(|flag| flag(column.reference()))));
         }
         let is_rating =
             bracketed(&column.heading).is_some_and(|(question, _)| asks_for_ratings(question));
         if may_be_ranks
-            && layout == QuestionLayout::Grid
+            && question.layout == QuestionLayout::Grid
+            && question.title.is_none()
             && is_candidate(column)
             && !column.asks()
             && !is_index
@@ -219,7 +207,10 @@ pub(super) fn check_others<'c>(
         {
             return Err(unclear(column));
         }
-        if column.texts > 0 && layout == QuestionLayout::Ranks && names_choice(&column.heading) {
+        if column.texts > 0
+            && question.layout == QuestionLayout::Ranks
+            && names_choice(&column.heading)
+        {
             return Err(unplaced(column));
         }
     }
@@ -260,9 +251,16 @@ pub(super) fn check_one_question(
         .any(|column| column.role == ColumnRole::Candidate);
     for (at, column) in columns.iter().enumerate().skip(2).filter(|_| !is_named) {
         if nearly_all(&|ranks| is_proper(ranks[..at].iter().copied()) && ranks[at..].contains(&1)) {
-            return Err(FileFault::JoinedQuestions {
+            let without = |part: &[&Column]| {
+                Vec::from_iter(part.iter().map(|it| ReadFlag::Ignore(it.reference())))
+            };
+            let fault = FileFault::JoinedQuestions {
                 column: quoted(&column.label()),
-            });
+            };
+            return Err(fault
+                .or(without(&columns[at..]))
+                .or(without(&columns[..at]))
+                .or([ReadFlag::Candidate(column.reference())]));
         }
     }
     Ok(())

@@ -1,78 +1,94 @@
 //! Finds voters with several rows.
 
-use hashbrown::{HashMap, HashSet};
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
-use super::column::ColumnRole;
+use aegis_spreadsheets::{ColumnHeading, HeadingKind, RepeatedPeople, SheetRow, name_columns};
+
+use super::column::{Column, ColumnRole};
 use super::form::FormProgram;
-use super::identity::IdentityKind;
 use super::survey::ElectionTable;
-use crate::RepeatedVoters;
 use crate::fault::{FileFault, UncountableFile, listed, quoted};
+use crate::{ReadFlag, RepeatedVoters};
 
-/// Refuses a table with a repeated voter, or leaves out the rows that the user does not want. Returns a remark about them.
+/// An account, an address or a name, which can have several columns.
+struct VoterDetail<'c> {
+    columns: Vec<&'c Column>,
+    /// The number of rows that have it.
+    rows: usize,
+    different: usize,
+}
+
+/// Refuses a table with a repeated voter, or leaves out the rows that the user does not want. Returns remarks about them.
 pub(super) fn settle(
     table: &mut ElectionTable<'_>,
     question: &[usize],
-) -> Result<Option<String>, UncountableFile> {
-    let (mut doubtful, mut has_proof) = (Vec::new(), false);
-    for at in identifying(table, question) {
-        let identities = &mut table.columns[at].identities;
-        match identities.may_repeat() {
-            true => doubtful.push(at),
-            false => has_proof |= identities.len() as u64 == table.rows,
-        }
+) -> Result<Vec<String>, UncountableFile> {
+    use RepeatedVoters::{All, First, Last};
+    let details = details(table, question);
+    let (mut people, mut lines, mut example) = (RepeatedPeople::default(), BTreeMap::new(), None);
+    if details.iter().any(VoterDetail::repeats) {
+        table.ballots(|row| {
+            if let Some((first, at)) = people.add(row.line(), details.iter().map(|it| it.of(row))) {
+                lines
+                    .entry(first)
+                    .or_insert_with(|| vec![first])
+                    .push(row.line());
+                example.get_or_insert_with(|| (first, details[at].columns[0], details[at].of(row)));
+            }
+            Ok(())
+        })?;
     }
-    // If one column tells all voters apart, a repeated address is that of a household or of somebody else.
-    doubtful.retain(|at| !has_proof || table.columns[*at].identities.kind != IdentityKind::Address);
-    let mut repeated = Vec::new();
-    for at in doubtful {
-        let voters = lines_of_voters(table, at)?.into_iter();
-        repeated.extend(
-            voters
-                .filter(|(_, lines)| lines.len() > 1)
-                .map(|(voter, lines)| ((at, voter), lines)),
-        );
+    let Some(which) = table.options.repeated_voters else {
+        let Some((first, column, voter)) = example else {
+            return Ok(Vec::new());
+        };
+        let fault = FileFault::RepeatedVoter {
+            voter: quoted(&voter.unwrap_or_default()),
+            column: quoted(&column.label()),
+            lines: listed(lines[&first].iter().map(u64::to_string)),
+        };
+        return Err(fault
+            .or_any([First, Last, All].map(ReadFlag::Repeated))
+            .at(lines[&first][1]));
+    };
+    let columns = details.iter().flat_map(|it| &it.columns);
+    let columns = Vec::from_iter(columns.map(|it| format!("{:?}", quoted(&it.label()))));
+    if columns.is_empty() {
+        return Ok(vec![
+            "--repeated-voters has found no column that names the voters. All rows count."
+                .to_owned(),
+        ]);
     }
-    let Some(((at, voter), lines)) = repeated
-        .iter()
-        .min_by_key(|((at, _), lines)| (lines[1], *at))
-    else {
-        return Ok(None);
-    };
-    let (keeps_first, word) = match table.options.repeated_voters {
-        None => {
-            let fault = FileFault::RepeatedVoter {
-                voter: quoted(voter),
-                column: quoted(&table.columns[*at].label()),
-                lines: listed(lines.iter().map(u64::to_string)),
-            };
-            return Err(fault.at(lines[1]));
-        }
-        Some(RepeatedVoters::All) => {
-            return Ok(Some(
-                "Some voters have several rows. All of them count.".to_owned(),
-            ));
-        }
-        Some(RepeatedVoters::First) => (true, "first"),
-        Some(RepeatedVoters::Last) => (false, "last"),
-    };
     // SurveyMonkey writes the newest answer first.
-    let keeps_top = keeps_first != table.is_from(FormProgram::SurveyMonkey);
-    let others = repeated.iter().flat_map(|(_, lines)| match keeps_top {
-        true => &lines[1..],
-        false => &lines[..lines.len() - 1],
-    });
-    let superseded: HashSet<u64> = others.copied().collect();
-    let remark = format!(
-        "Rows that are not counted, since only the {word} answer of each voter is: {}.",
-        superseded.len()
-    );
-    table.source.superseded = superseded;
-    Ok(Some(remark))
+    let keeps_top = (which == First) != table.is_from(FormProgram::SurveyMonkey);
+    let others = lines
+        .values()
+        .filter(|_| which != All)
+        .flat_map(|lines| match keeps_top {
+            true => &lines[1..],
+            false => &lines[..lines.len() - 1],
+        });
+    table.source.superseded = others.copied().collect();
+    let effect = match (which, table.source.superseded.len()) {
+        _ if lines.is_empty() => "No voter has several rows.".to_owned(),
+        (All, _) => "Some voters have several rows. All of them count.".to_owned(),
+        (_, rows) => format!(
+            "Rows that are not counted, since only the {} answer of each voter is: {rows}.",
+            which.as_str()
+        ),
+    };
+    Ok(vec![
+        effect,
+        format!(
+            "Columns that tell the voters apart: {}.",
+            listed(columns.into_iter())
+        ),
+    ])
 }
 
-/// Returns the columns that tell voters apart. Names do so only if nothing better does.
-fn identifying(table: &ElectionTable<'_>, question: &[usize]) -> Vec<usize> {
+/// Returns what tells voters apart, the most reliable first, up to the first detail that every row has.
+fn details<'t>(table: &'t ElectionTable<'_>, question: &[usize]) -> Vec<VoterDetail<'t>> {
     // A row then stands for many voters.
     if table
         .columns
@@ -81,31 +97,77 @@ fn identifying(table: &ElectionTable<'_>, question: &[usize]) -> Vec<usize> {
     {
         return Vec::new();
     }
-    let columns = table.columns.iter().filter(|column| {
-        let has_answers = column.identities.kind == IdentityKind::Address
-            && column.asks()
-            && !column.is_about_voter();
+    let columns = Vec::from_iter(table.columns.iter().filter(|column| {
         matches!(column.role, ColumnRole::Open | ColumnRole::Form)
-            && column.identities.len() > 0
-            && !has_answers
+            && !column.identities.hashes.is_empty()
+            && (!column.asks() || column.is_about_voter())
             && !question.contains(&column.at)
+    }));
+    let single = columns.iter().filter(|it| {
+        matches!(
+            it.identities.kind,
+            None | Some(HeadingKind::Account | HeadingKind::Token)
+        )
     });
-    let (names, better): (Vec<_>, Vec<_>) =
-        columns.partition(|column| column.identities.kind == IdentityKind::Name);
-    let best = if better.is_empty() { names } else { better };
-    best.iter().map(|column| column.at).collect()
+    let mut details = Vec::from_iter(single.map(|column| VoterDetail::new(vec![column])));
+    // LimeSurvey gives each person a token, but other programs each answer.
+    details.retain(|it| {
+        it.kind() != Some(HeadingKind::Token)
+            || it.repeats()
+            || table.is_from(FormProgram::LimeSurvey)
+    });
+    details.sort_by_key(|it| (it.kind().is_none(), Reverse(it.different)));
+    match details.iter().position(|it| it.rows as u64 == table.rows) {
+        Some(complete) => details.truncate(complete + 1),
+        None => details.extend(name(&columns)),
+    }
+    details
 }
 
-fn lines_of_voters(
-    table: &ElectionTable<'_>,
-    at: usize,
-) -> Result<HashMap<String, Vec<u64>>, UncountableFile> {
-    let mut lines = HashMap::<_, Vec<_>>::new();
-    table.ballots(|row| {
-        if let Some(voter) = table.columns[at].identities.voter(row.cell(at)) {
-            lines.entry(voter).or_default().push(row.line());
+fn name<'c>(columns: &[&'c Column]) -> Option<VoterDetail<'c>> {
+    let headings = columns.iter().map(|column| ColumnHeading {
+        text: column.heading.clone(),
+        kind: column.identities.kind,
+    });
+    let parts = name_columns(&Vec::from_iter(headings))?;
+    let name = VoterDetail::new(parts.iter().map(|(at, _)| columns[*at]).collect());
+    // A column `Member` can also have the kind of membership.
+    let is_role = name.kind() == Some(HeadingKind::Person)
+        && !name.columns[0].is_id()
+        && name.different * 2 <= name.rows;
+    (!is_role).then_some(name)
+}
+
+impl<'c> VoterDetail<'c> {
+    fn new(columns: Vec<&'c Column>) -> Self {
+        let mut parts = Vec::from_iter(columns.iter().flat_map(|it| &it.identities.hashes));
+        parts.sort_by_key(|(line, _)| line);
+        let rows = parts.chunk_by(|a, b| a.0 == b.0);
+        let mut hashes =
+            Vec::from_iter(rows.map(|row| row.iter().fold(0, |all, (_, hash)| all ^ hash)));
+        let rows = hashes.len();
+        hashes.sort_unstable();
+        hashes.dedup();
+        Self {
+            columns,
+            rows,
+            different: hashes.len(),
         }
-        Ok(())
-    })?;
-    Ok(lines)
+    }
+
+    fn kind(&self) -> Option<HeadingKind> {
+        self.columns[0].identities.kind
+    }
+
+    const fn repeats(&self) -> bool {
+        self.different < self.rows
+    }
+
+    fn of(&self, row: &SheetRow) -> Option<String> {
+        let parts = self
+            .columns
+            .iter()
+            .filter_map(|it| it.identities.voter(row.cell(it.at)));
+        parts.reduce(|all, part| all + " " + &part)
+    }
 }

@@ -1,11 +1,19 @@
 //! Tells the rows with ballots from the other rows of a table.
 
+use std::collections::BTreeSet;
+
 use aegis_spreadsheets::{Sheet, SheetRow};
 use hashbrown::HashSet;
 
+use super::doubts::ReadingDoubt;
 use super::form::TableHead;
+use super::survey::COLUMNS_MAX;
+use super::titles;
 use crate::ReadOptions;
 use crate::fault::{FileFault, UncountableFile};
+
+/// The number of rows from which the headings are guessed.
+const TOP_ROWS: usize = 20;
 
 pub(super) struct TableRows<'t> {
     sheet: Sheet<'t>,
@@ -15,8 +23,11 @@ pub(super) struct TableRows<'t> {
     pub(super) head: TableHead,
     /// The lines of voters who have another row that counts.
     pub(super) superseded: HashSet<u64>,
-    /// The line that sums up the others.
-    pub(super) totals: Option<u64>,
+    /// The lines that sum up the others.
+    pub(super) sums: BTreeSet<u64>,
+    pub(super) doubts: Vec<ReadingDoubt>,
+    /// The first rows, from the headings on.
+    top: Vec<SheetRow>,
 }
 
 /// The rows of a table that have no ballot.
@@ -38,30 +49,66 @@ impl<'t> TableRows<'t> {
         // A row with a single cell is a title above the table, unless all rows have only one cell.
         let least = if sheet.separator().is_some() { 2 } else { 1 };
         let (mut rows, mut title, mut found) = (sheet.rows(), String::new(), Vec::new());
-        while found.len() < 3
+        while found.len() < TOP_ROWS
             && let Some(row) = rows.next_row()?
         {
             let filled = row.filled();
-            if !found.is_empty()
-                || (filled >= least && !(row.cell(0).starts_with('#') && filled == 1))
-            {
-                found.push(row.clone());
+            let is_head = match options.headings {
+                Some(0) => filled > 0,
+                Some(line) => row.line() == line,
+                None => filled >= least && !(row.cell(0).starts_with('#') && filled == 1),
+            };
+            if is_head || !found.is_empty() {
+                if row.filled_width() > COLUMNS_MAX {
+                    return Err(FileFault::TooMany {
+                        what: "columns",
+                        most: COLUMNS_MAX,
+                    }
+                    .at(row.line()));
+                }
+                found.push(row.shortened(COLUMNS_MAX));
             } else if filled > 0 {
                 title.extend(row.cells().chain([" "]));
             }
         }
         if found.is_empty() {
-            return Err(FileFault::NoLayout.at(1));
+            return Err(match options.headings {
+                Some(line @ 1..) => FileFault::UnknownLine {
+                    option: "--headings",
+                }
+                .at(line),
+                _ => FileFault::NoLayout.at(1),
+            });
         }
-        let head = TableHead::read(found.remove(0), &found);
+        let head = match options.headings {
+            Some(0) => TableHead::missing(&found),
+            _ => TableHead::read(found[0].clone(), &found[1..found.len().min(4)]),
+        };
         Ok(Self {
             sheet,
             options,
             title,
             head,
             superseded: HashSet::new(),
-            totals: None,
+            sums: options
+                .sums
+                .iter()
+                .copied()
+                .filter(|line| *line > 0)
+                .collect(),
+            doubts: Vec::new(),
+            top: found,
         })
+    }
+
+    pub(super) fn check_head(&self) -> Result<(), UncountableFile> {
+        match self.options.headings.is_none()
+            && self.head.program.is_none()
+            && self.head.rows.len() == 1
+        {
+            true => titles::check_is_no_title(&self.top),
+            false => Ok(()),
+        }
     }
 
     /// Calls `take` for each row with a ballot.
@@ -70,11 +117,11 @@ impl<'t> TableRows<'t> {
         mut take: impl FnMut(&SheetRow) -> Result<(), FileFault>,
     ) -> Result<SkippedRows, UncountableFile> {
         let (mut rows, mut skipped, mut empty) = (self.sheet.rows(), SkippedRows::default(), 0);
-        let head = self.head.last_line();
+        let (head, mut sums) = (self.head.last_line(), self.sums.clone());
         while let Some(row) = rows.next_row()? {
             if row.line() <= head
                 || is_comment(row)
-                || self.totals == Some(row.line())
+                || sums.remove(&row.line())
                 || self.superseded.contains(&row.line())
             {
                 continue;
@@ -96,7 +143,9 @@ impl<'t> TableRows<'t> {
                 taken.map_err(|fault| fault.at(row.line()))?;
             }
         }
-        Ok(skipped)
+        sums.first().map_or(Ok(skipped), |line| {
+            Err(FileFault::UnknownLine { option: "--sums" }.at(*line))
+        })
     }
 }
 

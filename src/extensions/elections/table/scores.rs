@@ -1,17 +1,16 @@
 //! Tables with a column for each candidate, and numbers of which the highest is the best.
 
-use aegis_ledger::count::{OptionNo, Weight};
-use aegis_spreadsheets::SheetRow;
-use num_bigint::BigUint;
-
-use super::column::{Column, ColumnRole, is_unranked};
+use super::column::{Column, ColumnRole};
 use super::heading::bracketed;
 use super::questions::unclear;
 use super::scale::speaks_of_scores;
 use super::survey::ElectionTable;
-use crate::amount::amount;
-use crate::ballots::{Ballots, MarkedRank};
+use crate::CellContent;
 use crate::fault::{FileFault, quoted};
+
+fn seem_scores(evidence: String) -> FileFault {
+    FileFault::Scores { evidence }.or_cells(&[CellContent::Scores, CellContent::Ranks])
+}
 
 /// Refuses to read ranks where a title, the headings or the cells' labels speak of scores.
 pub(super) fn check_words(table: &ElectionTable<'_>, columns: &[&Column]) -> Result<(), FileFault> {
@@ -26,9 +25,10 @@ pub(super) fn check_words(table: &ElectionTable<'_>, columns: &[&Column]) -> Res
     let labels = columns.iter().flat_map(|column| &column.examples);
     let mut others = labels.chain([&table.source.title]).map(String::as_str);
     match heading.or_else(|| others.find(|text| speaks_of_scores(text))) {
-        Some(text) => Err(FileFault::Scores {
-            evidence: format!("the file says {:?}", quoted(text.trim())),
-        }),
+        Some(text) => Err(seem_scores(format!(
+            "the file says {:?}",
+            quoted(text.trim())
+        ))),
         None => Ok(()),
     }
 }
@@ -60,11 +60,9 @@ pub(super) fn check_numbers(
         (all + 1, above + usize::from(rank > candidates))
     });
     match high.count() >= least && above >= ballots.min(2) && above * 5 >= ballots {
-        true => Err(FileFault::Scores {
-            evidence: format!(
-                "many ballots have numbers above {candidates}, the number of candidates"
-            ),
-        }),
+        true => Err(seem_scores(format!(
+            "many ballots have numbers above {candidates}, the number of candidates"
+        ))),
         false => Ok(()),
     }
 }
@@ -83,73 +81,4 @@ pub(super) fn check_scale(columns: &[&Column]) -> Result<(), FileFault> {
         .filter(|column| column.role == ColumnRole::Open);
     open.find(is_other)
         .map_or(Ok(()), |column| Err(unclear(column)))
-}
-
-/// Orders the candidates of a row by their scores. A 0 is like an empty cell, unless there are lower scores.
-pub(super) fn order(
-    row: &SheetRow,
-    columns: &[&Column],
-    ranks: &mut Vec<MarkedRank>,
-) -> Result<(), FileFault> {
-    let mut scores = Vec::with_capacity(columns.len());
-    for (option, column) in (0..).map(OptionNo).zip(columns) {
-        scores.extend(
-            column
-                .score(row.cell(column.at))?
-                .map(|score| (score, option)),
-        );
-    }
-    if scores.iter().all(|(score, _)| *score >= 0.0) {
-        scores.retain(|(score, _)| *score > 0.0);
-    }
-    scores.sort_unstable_by(|a, b| b.0.total_cmp(&a.0));
-    let equal = scores.chunk_by(|a, b| a.0.total_cmp(&b.0).is_eq());
-    ranks.clear();
-    ranks.extend(equal.map(|equal| {
-        equal
-            .iter()
-            .map(|(_, option)| *option)
-            .collect::<MarkedRank>()
-    }));
-    Ok(())
-}
-
-/// Divides the weight of a row among its candidates. Each part is rounded down to nine decimals.
-pub(super) fn divide(
-    row: &SheetRow,
-    columns: &[&Column],
-    mut voters: Weight,
-    ballots: &mut Ballots,
-) -> Result<(), FileFault> {
-    let mut parts = Vec::new();
-    for (option, column) in (0..).map(OptionNo).zip(columns) {
-        let cell = row.cell(column.at);
-        let part = if is_unranked(cell) {
-            0
-        } else {
-            amount("a share", cell, None)?
-        };
-        parts.extend((part > 0).then_some((option, part)));
-    }
-    let (power, whole) = (
-        voters.power,
-        parts.iter().map(|(_, part)| part).sum::<u128>(),
-    );
-    if parts.is_empty() {
-        ballots.cast(voters, &[]);
-    }
-    for (option, part) in parts {
-        let power = (BigUint::from(power) * part / whole)
-            .try_into()
-            .expect("a part is at most the whole");
-        // The voters count once, with their first part.
-        ballots.cast(
-            Weight {
-                power,
-                heads: std::mem::take(&mut voters.heads),
-            },
-            &[option.into()],
-        );
-    }
-    Ok(())
 }

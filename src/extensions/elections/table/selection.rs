@@ -1,20 +1,20 @@
 //! Chooses the question to count.
 
-use super::answers;
 use super::column::{Column, ColumnRole};
-use super::form::stem;
+use super::discovery;
 use super::heading::names_choice;
-use super::questions::{Certainty, QuestionLayout, TableQuestion, unplaced};
+use super::named::named;
+use super::questions::{Certainty, QuestionLayout, TableQuestion, as_choices, unplaced};
+use super::ranks::are_rankings;
 use super::survey::ElectionTable;
-use super::ticks::may_be_motion;
+use super::ticks::{are_ticks, may_be_motion};
 use crate::fault::{FileFault, listed, quoted};
-use crate::names::{key, title};
+use crate::names::title;
+use crate::{CellContent, ReadFlag};
 
 /// Returns the question that the user has named, or else the only one that is more certain than the others.
-pub(super) fn choose(
-    table: &ElectionTable<'_>,
-    mut all: Vec<TableQuestion>,
-) -> Result<TableQuestion, FileFault> {
+pub(super) fn choose(table: &mut ElectionTable<'_>) -> Result<TableQuestion, FileFault> {
+    let mut all = discovery::find(table)?;
     let at = match &table.options.question {
         None => most_certain(table, &all)?,
         Some(given) => named(table, &mut all, given).ok_or_else(|| FileFault::UnknownQuestion {
@@ -29,9 +29,11 @@ pub(super) fn choose(
         all.retain(|other| {
             other.certainty > Certainty::Plain || question.certainty <= Certainty::Plain
         });
-        question.others = all.into_iter().flat_map(|other| other.columns).collect();
+        question
+            .others
+            .extend(all.into_iter().flat_map(|other| other.columns));
     }
-    check_cells(table, &question)?;
+    check_options(table, &question)?;
     if question.has_candidate_columns() {
         let named = table
             .columns
@@ -54,14 +56,20 @@ pub(super) fn of_choices(table: &ElectionTable<'_>) -> Result<TableQuestion, Fil
     let columns = named.collect::<Result<Vec<_>, _>>()?.concat();
     let name = table.columns[columns[0]].label();
     let question = TableQuestion::new(&name, QuestionLayout::Places, columns, Certainty::Certain);
-    check_cells(table, &question)?;
+    check_options(table, &question)?;
     Ok(TableQuestion {
         others: (0..table.columns.len()).collect(),
         ..question
     })
 }
 
-fn check_cells(table: &ElectionTable<'_>, question: &TableQuestion) -> Result<(), FileFault> {
+fn check_options(table: &ElectionTable<'_>, question: &TableQuestion) -> Result<(), FileFault> {
+    let is_excluded = |it: &&Column| matches!(it.role, ColumnRole::Ignored | ColumnRole::Weights);
+    if let Some(column) = table.pick(&question.columns).into_iter().find(is_excluded) {
+        return Err(FileFault::TwoRoles {
+            column: quoted(&column.label()),
+        });
+    }
     match table
         .options
         .cells
@@ -88,6 +96,7 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
             .options
             .cells
             .is_none_or(|cells| question.can_have(cells))
+            && (table.options.candidates.is_empty() || question.has_candidate_columns())
     };
     let has_fitting = all.iter().any(fits);
     let mut rivals: Vec<_> = all
@@ -96,19 +105,30 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
         .filter(|(_, question)| fits(question) || !has_fitting)
         .collect();
     let best = rivals.first().map(|(_, question)| question.certainty);
-    let mut choices = table
+    let choices = table
         .open()
         .filter(|column| !column.is_empty() && names_choice(&column.heading));
     if best.is_none_or(|best| best <= Certainty::Plain)
-        && let Some(column) = choices.next_back()
+        && let Some(column) = choices.clone().next_back()
     {
-        return Err(unplaced(column));
+        return Err(unplaced(column).or(as_choices(&Vec::from_iter(choices))));
     }
     let best = best.ok_or(FileFault::NoLayout)?;
     let asks = |question: &TableQuestion| table.columns[question.columns[0]].asks();
     let is_single = rivals[0].1.columns.len() == 1;
     let is_unmarked = is_single && !asks(rivals[0].1);
+    // Ones look like first ranks, but only a ranking goes before other questions.
+    let has_ones = best > Certainty::Plain && are_ticks(table, &table.pick(&rivals[0].1.columns));
     rivals.retain(|(_, question)| match (best, question.certainty) {
+        (Certainty::Certain, Certainty::Likely) => {
+            let columns = table.pick(&question.columns);
+            columns.iter().filter(|it| it.firsts > 0).count() > 1 && are_rankings(table, &columns)
+        }
+        (_, Certainty::Plain) if has_ones => {
+            !table.options.wants_approvals()
+                || asks(question)
+                || question.layout != QuestionLayout::Places
+        }
         (Certainty::Possible, Certainty::Plain) => true,
         (Certainty::Plausible, Certainty::Plain) => asks(question),
         (Certainty::Likely, Certainty::Plain) => is_single && asks(question),
@@ -133,56 +153,25 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
             .iter()
             .any(|name| pair[1].examples.contains(name))
     };
-    let hint = match (motions.count(), columns.windows(2).any(shares_names)) {
-        (2.., _) => "; if the columns with yes and no are candidates, add --cells approvals",
-        (_, true) => {
-            "; if they are the choices of one ballot, name each with --choice, the best first"
-        }
-        _ => "",
+    let (hint, joined) = match (motions.count(), columns.windows(2).any(shares_names)) {
+        (2.., _) => (
+            "; if the columns with yes and no are candidates, add --cells approvals",
+            Some(vec![ReadFlag::Cells(CellContent::Approvals)]),
+        ),
+        (_, true) => (
+            "; if they are the choices of one ballot, name each with --choice, the best first",
+            Some(as_choices(&columns).collect()),
+        ),
+        _ => ("", None),
     };
-    Err(FileFault::Questions {
-        questions: described(rivals),
+    let fault = FileFault::Questions {
+        questions: described(rivals.clone()),
         hint,
-    })
-}
-
-/// Finds a question by its number, its name, its id in the form, or a part of its name that no other has. Any other column
-/// becomes a question if the user names it.
-fn named(table: &ElectionTable<'_>, all: &mut Vec<TableQuestion>, given: &str) -> Option<usize> {
-    if let Some(number) = given
-        .parse::<usize>()
-        .ok()
-        .filter(|number| (1..=all.len()).contains(number))
-    {
-        return Some(number - 1);
-    }
-    let wanted = key(given);
-    let only = |all: &[TableQuestion], fits: &dyn Fn(&TableQuestion) -> bool| {
-        let mut found = (0..all.len()).filter(|at| fits(&all[*at]));
-        found.next().filter(|_| found.next().is_none())
     };
-    let equals = |question: &TableQuestion| {
-        let code = &table.columns[question.columns[0]].code;
-        [question.name.as_str(), code, stem(code)]
+    let fault = fault.or_any(
+        rivals
             .iter()
-            .any(|name| key(name) == wanted)
-    };
-    let contains = |question: &TableQuestion| key(&question.name).contains(&wanted);
-    let columns = table.columns.iter().filter(|column| !column.is_empty());
-    let mut columns: Vec<_> = columns
-        .map(|column| answers::of_column(column, table.options))
-        .collect();
-    let found = only(all, &equals)
-        .or_else(|| {
-            only(all, &|question| {
-                question.certainty > Certainty::Plain && contains(question)
-            })
-        })
-        .or_else(|| only(all, &contains));
-    if found.is_some() {
-        return found;
-    }
-    let at = only(&columns, &equals).or_else(|| only(&columns, &contains))?;
-    all.push(columns.swap_remove(at));
-    Some(all.len() - 1)
+            .map(|(at, _)| ReadFlag::Question((at + 1).to_string())),
+    );
+    Err(joined.into_iter().fold(fault, FileFault::or))
 }

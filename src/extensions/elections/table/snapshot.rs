@@ -12,6 +12,7 @@ use super::questions::{Certainty, QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
 use crate::CellContent;
 use crate::fault::{FileFault, UncountableFile};
+use crate::names::key;
 
 /// Returns the number in a heading like `choice.2`.
 pub(super) fn option_number(column: &Column) -> Option<u32> {
@@ -19,6 +20,15 @@ pub(super) fn option_number(column: &Column) -> Option<u32> {
 }
 
 pub(super) fn question(table: &ElectionTable<'_>) -> Result<TableQuestion, UncountableFile> {
+    if let Some(given) = table
+        .options
+        .question
+        .clone()
+        .filter(|it| it != "1" && !"choice".contains(&key(it)))
+    {
+        let questions = "1 \"choice\"".to_owned();
+        return Err(FileFault::UnknownQuestion { given, questions }.at(table.head));
+    }
     let mut columns: Vec<_> = table
         .open()
         .filter(|column| column.heading == "choice" || option_number(column).is_some())
@@ -48,10 +58,16 @@ pub(super) fn question(table: &ElectionTable<'_>) -> Result<TableQuestion, Uncou
         None if columns.len() == 1 || are_rankings => Some(CellContent::Choices),
         None => (are_lists && table.options.is_for_approval).then_some(CellContent::Approvals),
     };
-    let layout = match cells.ok_or_else(|| FileFault::SnapshotKind.at(table.head))? {
-        CellContent::Shares | CellContent::Scores => QuestionLayout::Grid,
-        _ => QuestionLayout::Places,
-    };
+    let kinds = [
+        CellContent::Approvals,
+        CellContent::Shares,
+        CellContent::Choices,
+    ];
+    let layout =
+        match cells.ok_or_else(|| FileFault::SnapshotKind.or_cells(&kinds).at(table.head))? {
+            CellContent::Shares | CellContent::Scores => QuestionLayout::Grid,
+            _ => QuestionLayout::Places,
+        };
     let positions = columns.iter().map(|column| column.at).collect();
     Ok(TableQuestion {
         cells,

@@ -7,10 +7,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
 
-use super::column::{is_empty_or_option, is_unranked};
+use super::column::{is_among, is_empty_or_option, is_unranked};
+use crate::Election;
 use crate::ballots::MarkedRank;
 use crate::fault::{FileFault, quoted};
-use crate::names::{key, merged, name};
+use crate::names::{are_similar, key, merged, name};
 
 const UNDERVOTED: [&str; 2] = ["undervote", "under"];
 const OVERVOTED: [&str; 2] = ["overvote", "over"];
@@ -102,6 +103,20 @@ impl NamedCandidates {
     }
 }
 
+/// Whether a cell is none of the words that a ballot can have several times.
+pub(super) fn is_name(cell: &str) -> bool {
+    !is_unranked(cell)
+        && !is_empty_or_option(cell)
+        && cell != "0"
+        && !is_among(cell, &UNDERVOTED)
+        && !is_among(cell, &OVERVOTED)
+}
+
+/// Whether a cell is a tabulator's short word, which an option can also be called.
+pub(super) fn is_short_mark(cell: &str) -> bool {
+    is_among(cell, &[UNDERVOTED[1], OVERVOTED[1]])
+}
+
 fn is_left_out(cell: &str, key: &str) -> bool {
     is_unranked(cell) || is_unranked(key) || UNDERVOTED.contains(&key)
 }
@@ -129,4 +144,29 @@ fn remarks(spellings: &[String]) -> Vec<String> {
     let doubtful = (is_empty_or_option(first) || first == "0")
         .then(|| format!("{first:?} counts as a candidate. If it means that there is no choice, name it with --withdraw."));
     merged(first, &others).into_iter().chain(doubtful).collect()
+}
+
+/// Names the candidates that may be one: their names are similar, and no ballot has both.
+pub(super) fn remarks_on_similar_names(election: &Election) -> Vec<String> {
+    let names = election.names();
+    let pairs = (0..names.len()).flat_map(|a| (a + 1..names.len()).map(move |b| (a, b)));
+    let similar: Vec<_> = pairs
+        .filter(|(a, b)| are_similar(&names[*a], &names[*b]))
+        .collect();
+    if similar.is_empty() {
+        return Vec::new();
+    }
+    let mut together = vec![0_u64; names.len()];
+    for (ranking, _) in election.ballots.iter() {
+        let named = ranking.named().iter();
+        let all = named.clone().fold(0, |all, option| all | 1 << option.0);
+        named.for_each(|option| together[usize::from(option.0)] |= all);
+    }
+    let similar = similar
+        .into_iter()
+        .filter(|(a, b)| together[*a] & 1 << b == 0);
+    let remarks = similar.map(|(a, b)| {
+        format!("{:?} and {:?} count as two candidates. If they are one, the result can be wrong: add --replace {:?}.", names[a], names[b], format!("{}={}", names[b], names[a]))
+    });
+    remarks.collect()
 }

@@ -1,11 +1,12 @@
 //! The first pass over a table, which finds the headings and examines the columns.
 
 use aegis_spreadsheets::{DecodedFile, FileOrigin, SheetRow};
+use hashbrown::HashMap;
 
-use super::column::{Column, ColumnRole};
+use super::column::{Column, ColumnRole, numbered};
 use super::form::{FormHeading, FormProgram};
-use super::lists;
 use super::rows::{SkippedRows, TableRows};
+use super::{lists, sums};
 use crate::ReadOptions;
 use crate::fault::{FileFault, UncountableFile, listed, quoted};
 use crate::names::key;
@@ -16,17 +17,6 @@ pub(super) const COLUMNS_MAX: usize = 16_384;
 const SAMPLE_MAX: usize = 1_024;
 /// Headings of the column with the number of voters of a ballot.
 const COUNTS: [&str; 4] = ["count", "ballots", "numberofballots", "numberofvoters"];
-/// The first cells of a last row that sums up the others.
-pub(super) const TOTALS: [&str; 8] = [
-    "total",
-    "totals",
-    "grand total",
-    "sum",
-    "average",
-    "mean",
-    "summe",
-    "gesamt",
-];
 
 /// A table whose columns have been examined.
 pub(super) struct ElectionTable<'t> {
@@ -53,9 +43,9 @@ impl<'t> ElectionTable<'t> {
             file.sheet(),
             matches!(file.origin(), FileOrigin::Workbook(_)),
         );
-        let table = Self::examine(TableRows::find(sheet, options)?, is_workbook, options);
+        let source = TableRows::find(sheet, options)?;
         // A single column with lists like `Ann;Bob;` looks like a title above several columns.
-        let has_title = !TableRows::find(sheet, options)?.title.is_empty();
+        let has_title = !source.title.is_empty();
         if let Some(undivided) = sheet
             .undivided()
             .filter(|_| has_title && sheet.separator().is_some())
@@ -65,20 +55,22 @@ impl<'t> ElectionTable<'t> {
         {
             return Ok(single);
         }
-        table
+        source.check_head()?;
+        Self::examine(source, is_workbook, options)
     }
 
     fn examine(
-        mut source: TableRows<'t>,
+        source: TableRows<'t>,
         is_workbook: bool,
         options: &'t ReadOptions,
     ) -> Result<Self, UncountableFile> {
         let (head, headings) = (source.head.first_line(), &source.head.headings);
         let mut columns = Vec::new();
         widen(&mut columns, headings, headings.len()).map_err(|fault| fault.at(head))?;
-        let (mut rows, mut stride, mut sample, mut last_totals) = (0_u64, 1, Vec::new(), None);
+        let (mut rows, mut stride, mut sample, mut last) =
+            (0_u64, 1, Vec::new(), SheetRow::default());
         let skipped = source.each(|row| {
-            last_totals = is_totals(&columns, row).then(|| row.line());
+            last.copy_from(row);
             if let Some(last) = (headings.len()..row.width()).rfind(|at| !row.cell(*at).is_empty())
             {
                 if !is_workbook {
@@ -103,11 +95,7 @@ impl<'t> ElectionTable<'t> {
             }
             Ok(())
         })?;
-        if let Some(line) = last_totals.filter(|_| source.totals.is_none()) {
-            source.totals = Some(line);
-            return Self::examine(source, is_workbook, options);
-        }
-        Ok(Self {
+        let mut table = Self {
             options,
             source,
             is_workbook,
@@ -116,7 +104,11 @@ impl<'t> ElectionTable<'t> {
             rows,
             skipped,
             sample,
-        })
+        };
+        match sums::leave_out(&mut table, &last) {
+            true => Self::examine(table.source, is_workbook, options),
+            false => Ok(table),
+        }
     }
 
     pub(super) fn is_from(&self, program: FormProgram) -> bool {
@@ -137,8 +129,22 @@ impl<'t> ElectionTable<'t> {
         ] {
             for given in given {
                 for at in self.named(option, given)? {
-                    self.columns[at].role = role;
+                    let before = std::mem::replace(&mut self.columns[at].role, role);
+                    if ![role, ColumnRole::Open, ColumnRole::Form].contains(&before) {
+                        return Err(FileFault::TwoRoles {
+                            column: quoted(given),
+                        });
+                    }
                 }
+            }
+        }
+        let mut seen = HashMap::new();
+        for at in 0..self.columns.len() {
+            if let Some(other) = seen.insert(key(&self.columns[at].heading), at) {
+                (
+                    self.columns[at].has_namesake,
+                    self.columns[other].has_namesake,
+                ) = (true, true);
             }
         }
         let last = self
@@ -167,7 +173,11 @@ impl<'t> ElectionTable<'t> {
             .collect();
         let with = |fits: fn(&str, &str) -> bool| -> Vec<usize> {
             (0..labels.len())
-                .filter(|at| fits(&labels[*at], &wanted) || self.columns[*at].code == given)
+                .filter(|at| {
+                    fits(&labels[*at], &wanted)
+                        || self.columns[*at].code == given
+                        || numbered(*at) == wanted
+                })
                 .collect()
         };
         match (
@@ -224,17 +234,4 @@ fn widen(
         .map(|at| Column::new(at, headings.get(at).cloned().unwrap_or_default()));
     columns.extend(added);
     Ok(())
-}
-
-/// Whether a row has a word like `Total` and then only numbers. No row above may have that word as a name.
-fn is_totals(columns: &[Column], row: &SheetRow) -> bool {
-    let mut cells = row.cells().filter(|cell| !cell.is_empty());
-    let first = cells.next().unwrap_or_default();
-    let mut columns = columns.iter().take(row.width());
-    TOTALS
-        .iter()
-        .any(|totals| first.trim_end_matches(':').eq_ignore_ascii_case(totals))
-        && row.filled() > 1
-        && cells.all(|cell| !cell.contains(char::is_alphabetic))
-        && !columns.any(|column| column.examples.iter().any(|known| known == first))
 }

@@ -6,17 +6,17 @@ use aegis_ledger::count::OptionNo;
 use aegis_spreadsheets::SheetRow;
 
 use super::answers::is_beside_the_vote;
-use super::column::{Column, is_among, is_empty_or_option, is_unranked};
+use super::column::{Column, ColumnRole, is_among, is_empty_or_option, is_unranked};
 use super::form::FormProgram;
 use super::heading::{bracketed, has_word, rank};
 use super::questions::{Certainty, QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
-use crate::CellContent;
 use crate::ballots::MarkedRank;
 use crate::fault::{FileFault, listed, quoted};
+use crate::{CellContent, ReadFlag};
 
-const TICKED: [&str; 11] = [
-    "x", "✓", "✔", "☑", "✅", "true", "wahr", "on", "checked", "selected", "approve",
+const TICKED: [&str; 12] = [
+    "x", "ok", "✓", "✔", "☑", "✅", "true", "wahr", "on", "checked", "selected", "approve",
 ];
 const UNTICKED: [&str; 6] = ["☐", "false", "falsch", "off", "unchecked", "not selected"];
 /// These are also the answers to a motion.
@@ -25,7 +25,7 @@ const NO: [&str; 5] = ["no", "n", "nein", "non", "não"];
 const CONSENT_WORDS: [&str; 6] = ["agree", "accept", "confirm", "consent", "paid", "present"];
 
 /// Returns whether a cell has a tick, or `None` if it has something else.
-fn tick(column: &Column, cell: &str) -> Option<bool> {
+pub(super) fn tick(column: &Column, cell: &str) -> Option<bool> {
     match rank(cell) {
         Some(number) => (number <= 1).then_some(number == 1),
         None if cell == column.name() || is_among(cell, &TICKED) || is_among(cell, &YES) => {
@@ -37,11 +37,16 @@ fn tick(column: &Column, cell: &str) -> Option<bool> {
     }
 }
 
+/// Whether a cell has a number, a tick, or a word for no tick.
+pub(super) fn is_mark(cell: &str) -> bool {
+    rank(cell).is_some() || is_word(cell) || is_among(cell, &TICKED) || is_among(cell, &UNTICKED)
+}
+
 fn is_word(cell: &str) -> bool {
     is_among(cell, &YES) || is_among(cell, &NO)
 }
 
-fn has_ticks(column: &Column) -> bool {
+pub(super) fn has_ticks(column: &Column) -> bool {
     let has_abstentions = column.unranked.as_deref().is_some_and(is_empty_or_option);
     !has_abstentions
         && !column.has_no_opinion
@@ -64,17 +69,24 @@ pub(super) fn are_ticks(table: &ElectionTable<'_>, columns: &[&Column]) -> bool 
 }
 
 /// Whether a column has a tick that is a word or a sign, and hardly anything but ticks.
-fn has_marks(column: &Column) -> bool {
+pub(super) fn has_marks(column: &Column) -> bool {
     let others = column.answers().filter(|cell| tick(column, cell).is_none());
     let mut marks = column.answers().filter(|cell| rank(cell).is_none());
     others.count() <= 2 && marks.any(|cell| tick(column, cell).is_some())
 }
 
+pub(super) fn has_signs(column: &Column) -> bool {
+    has_marks(column) && !column.answers().any(is_word)
+}
+
 /// Finds the questions whose ticks are words or signs. Those with ones are found among the ranks. A column stays in its
 /// question if it has other cells too, so that those are refused.
 pub(super) fn find(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<TableQuestion> {
+    let is_named = |column: &Column| column.role == ColumnRole::Candidate;
     let open = table
-        .open()
+        .columns
+        .iter()
+        .filter(|column| column.role == ColumnRole::Open || is_named(column))
         .filter(|column| !taken.contains(&column.at) && !column.heading.is_empty());
     let mut groups = BTreeMap::<_, Vec<&Column>>::new();
     for column in open {
@@ -87,16 +99,15 @@ pub(super) fn find(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<Ta
                     || has_word(&column.heading, &CONSENT_WORDS)
             }
         };
-        if !is_other {
+        if !is_other || is_named(column) {
             groups.entry(question).or_default().push(column);
         }
     }
     if let Some(plain) = groups.get_mut(&None) {
         let has_words = |column: &Column| column.answers().any(is_word);
-        let has_signs = plain
-            .iter()
-            .any(|column| has_marks(column) && !has_words(column));
-        let takes_words = table.options.wants_approvals() && !has_signs;
+        let takes_words = (table.options.wants_approvals()
+            && !plain.iter().any(|it| has_signs(it)))
+            || plain.iter().any(|it| is_named(it) && has_words(it));
         let has_ranks = plain
             .iter()
             .any(|column| column.numbers > column.texts && !has_ticks(column));
@@ -119,7 +130,11 @@ pub(super) fn find(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<Ta
             .iter()
             .filter(|column| !has_marks(column) && column.numbers > 0)
             .count();
-        columns.len() > 1 && marked > unlike && marked >= ones
+        // So many columns with ones are a question of their own.
+        if ones > marked {
+            columns.retain(|column| has_marks(column));
+        }
+        columns.len() > 1 && marked > unlike
     });
     let questions = groups.into_iter().map(|(question, columns)| {
         let (name, layout) = match question {
@@ -172,10 +187,15 @@ impl<'c> TickedCells<'c> {
                             .map(|_| true)
                     };
                     let hint = "if it is one, replace it with `x` by --replace; ";
+                    let odd = || {
+                        column
+                            .odd_cell(cell, "a tick", hint)
+                            .or([ReadFlag::Replace(cell.to_owned(), "x".to_owned())])
+                    };
                     let is_ticked = tick(column, cell).or_else(is_only_number);
                     *known
                         .entry(cell.to_owned())
-                        .or_insert(is_ticked.ok_or_else(|| column.odd_cell(cell, "a tick", hint))?)
+                        .or_insert(is_ticked.ok_or_else(odd)?)
                 }
             };
             if is_ticked {

@@ -3,11 +3,12 @@
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_spreadsheets::{DecodedFile, SheetRow};
 
-use super::column::Column;
+use super::column::{Column, is_date};
 use super::heading::{has_word, is_proper, names_choice};
+use super::ranks;
 use super::survey::{COLUMNS_MAX, ElectionTable};
 use crate::fault::{FileFault, UncountableFile};
-use crate::{CellContent, FILE_BYTES_MAX};
+use crate::{CellContent, FILE_BYTES_MAX, ReadFlag};
 
 #[rustfmt::skip]
 const CANDIDATE_WORDS: [&str; 12] = [
@@ -21,8 +22,8 @@ pub(super) fn transposed(file: &DecodedFile) -> Result<DecodedFile, UncountableF
     while let Some(row) = reader.next_row()? {
         // A row with one cell above the others is a title.
         if row.filled() > usize::from(rows.is_empty()) {
-            width = width.max(row.width());
-            rows.push(row.clone());
+            width = width.max(row.filled_width());
+            rows.push(row.shortened(row.filled_width()));
         }
         let most = COLUMNS_MAX.min(FILE_BYTES_MAX / 4 / width.max(1));
         if rows.len() > most {
@@ -71,13 +72,16 @@ pub(super) fn check(table: &ElectionTable<'_>) -> Result<(), FileFault> {
     let are_places = labels.is_serial()
         && !has_numbers
         && has_word(&labels.heading, &["place", "rank", "choice"]);
-    // Under an empty corner, only ranks show which way the ballots go.
+    // Under an empty corner, only ranks, dates and sums show which way the ballots go.
     let has_ranks = has_numbers
         && table
             .options
             .cells
             .is_none_or(|cells| cells == CellContent::Ranks);
-    let is_unclear = labels.heading.is_empty() && !has_ranks;
+    let has_dates =
+        table.source.head.rows.len() > 1 || voters.iter().all(|it| is_date(&it.heading));
+    let is_unclear =
+        labels.heading.is_empty() && !has_ranks && !has_dates && table.source.sums.is_empty();
     // The corner can name the voters beside it as well as those below it, but two rows show little.
     let names_voters = (labels.is_ballot() || labels.is_id()) && table.rows == 2;
     let is_transposed = labels.answers().all(names_choice)
@@ -89,7 +93,7 @@ pub(super) fn check(table: &ElectionTable<'_>) -> Result<(), FileFault> {
                 || voters.iter().all(|column| column.is_ballot())
                 || (has_numbers && are_rankings(table, &voters))));
     match has_labels && is_transposed {
-        true => Err(FileFault::Transposed),
+        true => Err(FileFault::Transposed.or_any([true, false].map(ReadFlag::Transpose))),
         false => Ok(()),
     }
 }
@@ -100,9 +104,5 @@ fn are_rankings(table: &ElectionTable<'_>, columns: &[&Column]) -> bool {
     let proper = columns.iter().filter(|column| {
         column.numbers > 1 && is_proper(table.sample.iter().map(|row| rank(row, column)))
     });
-    let rows = table
-        .sample
-        .iter()
-        .filter(|row| is_proper(columns.iter().map(|column| rank(row, column))));
-    proper.count() * 4 >= columns.len() * 3 && rows.count() * 2 <= table.sample.len()
+    proper.count() * 4 >= columns.len() * 3 && !ranks::are_rankings(table, columns)
 }

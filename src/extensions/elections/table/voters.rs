@@ -8,6 +8,7 @@ use super::form::FormProgram;
 use super::heading::has_word;
 use super::questions::TableQuestion;
 use super::survey::ElectionTable;
+use crate::ReadFlag;
 use crate::amount::{AMOUNT_PPB_MAX, ONE_PPB, amount, decimal_mark};
 use crate::ballots::unweighted;
 use crate::fault::{FileFault, UncountableFile, number, quoted};
@@ -96,15 +97,21 @@ impl VoterColumns {
             weights.extend(others.clone().filter(|column| looks_like_weights(column)));
         }
         if let Some(column) = others.next().filter(|_| weights.is_empty()) {
+            let flags = [ReadFlag::Weights, ReadFlag::Ignore].map(|flag| flag(column.reference()));
             let column = quoted(&column.label());
-            return Err(FileFault::UnclearWeights { column }.at(table.head));
+            return Err(FileFault::UnclearWeights { column }
+                .or_any(flags)
+                .at(table.head));
         }
         let weights = match weights.as_slice() {
             [] => None,
             [column] => Some(WeightColumn::examine(table, column)?),
             [first, second, ..] => {
+                let flags = weights.iter().map(|it| ReadFlag::Weights(it.reference()));
                 let (first, second) = (quoted(&first.label()), quoted(&second.label()));
-                return Err(FileFault::SeveralWeights { first, second }.at(table.head));
+                return Err(FileFault::SeveralWeights { first, second }
+                    .or_any(flags)
+                    .at(table.head));
             }
         };
         let counts = with(ColumnRole::Count).next().map(|column| column.at);

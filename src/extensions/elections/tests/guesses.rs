@@ -373,7 +373,7 @@ fn answers_that_share_a_part_after_a_comma_can_be_check_boxes() {
 fn first_choices_can_share_a_first_name_after_a_comma() {
     for heading in ["First choice", "Choice 1"] {
         let table = format!("{heading}\n\"Lee, Ann\"\n\"Park, Ann\"\n\"Lee, Ann\"\n");
-        let election = crate::parse(table.into_bytes(), &crate::ReadOptions::default());
+        let election = read_text(&table);
         assert!(election.is_ok(), "{heading}: {:?}", election.err());
     }
 }

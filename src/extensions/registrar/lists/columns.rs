@@ -1,12 +1,11 @@
 //! Decides from the headings what each column of a list means.
 
 use aegis_language::{Text, ToText, t};
-use aegis_spreadsheets::SheetRow;
+use aegis_spreadsheets::{ColumnHeading, HeadingKind, SheetRow, name_columns, words};
 use serde::Serialize;
 
 use super::error::UnreadableList;
-use super::headings::HeadingKind;
-use super::text::{quoted, words};
+use super::text::quoted;
 
 /// A column of a list.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -35,13 +34,6 @@ pub enum Meaning {
     Id,
     Weight,
     Other,
-}
-
-/// The text above a column, and its kind if it is known.
-#[derive(Clone, Debug, Default)]
-pub(super) struct ColumnHeading {
-    pub(super) text: String,
-    pub(super) kind: Option<HeadingKind>,
 }
 
 impl ListColumn {
@@ -82,13 +74,24 @@ impl ToText for Meaning {
 
 /// Gives each column its meaning. `line` is the line of the headings.
 pub(super) fn of(headings: &[ColumnHeading], line: u64) -> Result<Vec<ListColumn>, UnreadableList> {
-    let mut used = name_columns(headings).ok_or(UnreadableList::NoNameColumn { line })?;
+    let names = name_columns(headings).ok_or(UnreadableList::NoNameColumn { line })?;
+    let mut used = Vec::from_iter(names.into_iter().map(|(at, part)| match part {
+        HeadingKind::FirstName => (at, Meaning::FirstName),
+        HeadingKind::MiddleName => (at, Meaning::MiddleName),
+        HeadingKind::LastName => (at, Meaning::LastName),
+        _ => (at, Meaning::Name),
+    }));
     for (kind, meaning) in [
         (HeadingKind::Mail, Meaning::Mail),
         (HeadingKind::Id, Meaning::Id),
         (HeadingKind::Weight, Meaning::Weight),
     ] {
-        used.extend(all(headings, kind).next().map(|at| (at, meaning)));
+        used.extend(
+            headings
+                .iter()
+                .position(|it| it.kind == Some(kind))
+                .map(|at| (at, meaning)),
+        );
     }
     let mut meanings = vec![Meaning::Other; headings.len()];
     for (at, meaning) in used {
@@ -122,10 +125,6 @@ pub(super) fn cells<'r>(
     cells.filter(|cell| !cell.is_empty())
 }
 
-fn all(headings: &[ColumnHeading], kind: HeadingKind) -> impl Iterator<Item = usize> {
-    (0..headings.len()).filter(move |at| headings[*at].kind == Some(kind))
-}
-
 fn is_repeated(headings: &[ColumnHeading], at: usize) -> bool {
     let heading = &headings[at];
     let mut others = (0..headings.len()).filter(|other| *other != at);
@@ -134,30 +133,4 @@ fn is_repeated(headings: &[ColumnHeading], at: usize) -> bool {
         let are_weights = heading.kind == Some(HeadingKind::Weight);
         other.kind == heading.kind && (are_weights || words(&other.text) == words(&heading.text))
     })
-}
-
-/// Returns the columns that make up a name, or `None` if a part of it is missing.
-fn name_columns(headings: &[ColumnHeading]) -> Option<Vec<(usize, Meaning)>> {
-    let first_of = |kind| all(headings, kind).next();
-    let is_called_name = |at: &usize| headings[*at].text.eq_ignore_ascii_case("name");
-    let called_name = all(headings, HeadingKind::Name).find(is_called_name);
-    let name = called_name.or(first_of(HeadingKind::Name));
-    let full = first_of(HeadingKind::FullName);
-    let last: Vec<_> = all(headings, HeadingKind::LastName).collect();
-    let whole = |at: usize| vec![(at, Meaning::Name)];
-    let (first, last) = match (first_of(HeadingKind::FirstName), last.is_empty()) {
-        (None, true) => {
-            let column = called_name.or(full).or(name);
-            return column.or(first_of(HeadingKind::Person)).map(whole);
-        }
-        (Some(_), false) if called_name.is_some() => return called_name.map(whole),
-        _ if full.is_some() => return full.map(whole),
-        (Some(first), false) => (first, last),
-        (Some(first), true) => (first, vec![name?]),
-        (None, false) => (name?, last),
-    };
-    let middle = all(headings, HeadingKind::MiddleName).map(|at| (at, Meaning::MiddleName));
-    let last = last.into_iter().map(|at| (at, Meaning::LastName));
-    let parts = [(first, Meaning::FirstName)].into_iter();
-    Some(parts.chain(middle).chain(last).collect())
 }

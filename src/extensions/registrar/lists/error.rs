@@ -73,6 +73,12 @@ fn unreadable_file(error: &SheetError) -> Text {
         SheetFault::RowTooLong { bytes_max } => {
             t!("registrar-row-longer-than", size = bytes_max >> 20)
         }
+        SheetFault::RowTooWide { .. } => {
+            return UnreadableList::TooManyColumns {
+                line: error.line.unwrap_or(1),
+            }
+            .to_text();
+        }
         SheetFault::DamagedWorkbook { .. } => t!("registrar-workbook-damaged-open"),
         SheetFault::Undecodable { encoding } => t!("registrar-text-not-valid", encoding),
         SheetFault::Quotation => t!("registrar-quotation-mark-missing"),

@@ -1,11 +1,12 @@
 //! Finds the headings of a list below its titles, or the column with the names if there are no headings.
 
-use aegis_spreadsheets::{DecodedFile, FileOrigin, Sheet, SheetRow};
+use aegis_spreadsheets::{
+    ColumnHeading, DecodedFile, FileOrigin, HeadingKind, Sheet, SheetRow, name_columns, words,
+};
 
-use super::columns::{self, ColumnHeading, ListColumn, Meaning};
+use super::columns::{self, ListColumn, Meaning};
 use super::error::{COLUMNS_MAX, UnreadableList};
-use super::headings::HeadingKind;
-use super::text::{address, cleaned, is_data, words};
+use super::text::{address, cleaned, is_data};
 
 /// The headings must be among this many rows that are not blank.
 const HEAD_ROWS: usize = 30;
@@ -62,6 +63,7 @@ impl<'t> ListLayout<'t> {
         if let Some(workbook) = workbook {
             headings.resize(workbook.columns.min(COLUMNS_MAX), ColumnHeading::default());
         }
+        prefer_filled(&mut headings, &head[rows.end..]);
         let columns = columns::of(&headings, head[rows.start].line())?;
         let used = columns.iter().filter(|it| it.meaning != Meaning::Other);
         Ok(Self {
@@ -78,9 +80,32 @@ impl<'t> ListLayout<'t> {
     }
 }
 
+/// An anonymous form leaves its own columns for the name and the address unused, and asks for them in others.
+fn prefer_filled(headings: &mut [ColumnHeading], rows: &[SheetRow]) {
+    let mut filled = headings.to_vec();
+    for (at, heading) in filled.iter_mut().enumerate() {
+        let mut cells = rows.iter().map(|row| row.cell(at));
+        heading.kind = heading.kind.filter(|kind| match kind {
+            HeadingKind::Mail => cells.any(|cell| cell.contains('@')),
+            HeadingKind::Person => false,
+            _ => cells.any(|cell| !cell.is_empty()),
+        });
+    }
+    let has_names = name_columns(&filled).is_some();
+    let has_mail = filled.iter().any(|it| it.kind == Some(HeadingKind::Mail));
+    for (heading, filled) in headings.iter_mut().zip(filled) {
+        if heading
+            .kind
+            .is_some_and(|it| (has_names && it.is_name()) || (has_mail && it == HeadingKind::Mail))
+        {
+            heading.kind = filled.kind;
+        }
+    }
+}
+
 /// Empty cells at the end do not count, since Excel saves thousands of them for a row with a colour.
 pub(super) fn check_width(row: &SheetRow) -> Result<(), UnreadableList> {
-    match (COLUMNS_MAX..row.width()).all(|at| row.cell(at).is_empty()) {
+    match row.filled_width() <= COLUMNS_MAX {
         true => Ok(()),
         false => Err(UnreadableList::TooManyColumns { line: row.line() }),
     }
@@ -160,7 +185,10 @@ fn score(headings: &[ColumnHeading]) -> usize {
     let points = filled.enumerate().map(|(at, heading)| match heading.kind {
         // After a name, "Member" is more likely a role.
         Some(HeadingKind::Person) => usize::from(at == 0),
-        None | Some(HeadingKind::Shares | HeadingKind::Link) => 0,
+        None
+        | Some(
+            HeadingKind::Shares | HeadingKind::Link | HeadingKind::Account | HeadingKind::Token,
+        ) => 0,
         Some(kind) if kind.is_name() => 3,
         Some(_) => 2,
     });
@@ -196,7 +224,8 @@ fn merged(upper: &[ColumnHeading], lower: &[ColumnHeading]) -> Option<Vec<Column
         if kind.is_none() && !is_remark && above.kind.is_some_and(HeadingKind::is_name) {
             return None;
         }
-        adds_kind |= kind.is_some_and(|kind| kind != HeadingKind::Person);
+        adds_kind |=
+            kind.is_some_and(|kind| !matches!(kind, HeadingKind::Person | HeadingKind::Account));
         let text = match joined_kind {
             Some(_) => joined,
             None => below.text.clone(),

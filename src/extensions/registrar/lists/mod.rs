@@ -5,7 +5,6 @@
 
 mod columns;
 mod error;
-mod headings;
 mod layout;
 mod name;
 mod person;

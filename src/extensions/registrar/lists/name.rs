@@ -1,10 +1,9 @@
 //! Puts a name together from its cells, and recognises texts that are not names.
 
-use aegis_spreadsheets::SheetRow;
+use aegis_spreadsheets::{HeadingKind, SheetRow};
 
 use super::columns::{ListColumn, Meaning, cells};
 use super::error::{NAME_CHARS_MAX, RowFault};
-use super::headings::HeadingKind;
 use super::text::{cleaned, quoted};
 
 /// Programs write these instead of a missing value. A formula that refers to an empty cell gives 0. "Null" is a surname.

@@ -2,13 +2,12 @@
 
 use aegis_crypto::Digest;
 use aegis_ledger::{AgentId, WEIGHT_MAX};
-use aegis_spreadsheets::SheetRow;
+use aegis_spreadsheets::{HeadingKind, SheetRow, is_title, is_total, loosely};
 use serde::{Deserialize, Serialize};
 use unicode_normalization::UnicodeNormalization as _;
 
 use super::columns::{ListColumn, Meaning, cells};
 use super::error::{NAME_CHARS_MAX, RowFault};
-use super::headings::{HeadingKind, is_title, is_total};
 use super::layout::ListLayout;
 use super::name::{self, is_note, name_in};
 use super::text::{address, cleaned, named_address, quoted};
@@ -88,6 +87,12 @@ impl ListedPerson {
         self.cells.split(CELL_END).chain(std::iter::repeat(""))
     }
 
+    /// What two rows of one person have in common. It is not the id, since forms number their answers.
+    pub(super) fn identity(&self) -> (String, Digest) {
+        let RowFingerprint { row, mail } = self.fingerprint();
+        (loosely(&self.name), mail.unwrap_or(row))
+    }
+
     #[must_use]
     pub fn fingerprint(&self) -> RowFingerprint {
         let mail = self.mail.as_ref();
@@ -103,7 +108,7 @@ fn remark_in<'r>(row: &'r SheetRow, used: &[ListColumn], name: &'r str) -> Optio
     let parts = || used.iter().filter(|column| column.meaning.is_name());
     let mut before_name = row.cells().take(parts().next()?.at);
     let label = before_name.find(|cell| !cell.is_empty());
-    let id = cells(row, used, Meaning::Id).find(|id| HeadingKind::of(id).is_none());
+    let id = cells(row, used, Meaning::Id).find(|id| HeadingKind::of(id) != Some(HeadingKind::Id));
     // The number beside a total can stand in the column of ids.
     let is_sum = is_total(name) && !id.is_some_and(|id| id.contains(char::is_alphabetic));
     let is_heading = |cell| HeadingKind::of(cell).is_some_and(HeadingKind::is_name);

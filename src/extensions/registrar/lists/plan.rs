@@ -10,14 +10,14 @@ use aegis_answers::agents::Agent;
 use aegis_crypto::Digest;
 use aegis_language::t;
 use aegis_ledger::{AgentId, SpaceId, Standing};
-use aegis_spreadsheets::CsvWriter;
+use aegis_spreadsheets::{CsvWriter, RepeatedPeople, loosely};
 use serde::Serialize;
 
 use super::columns::{ListColumn, Meaning};
 use super::error::{RefusedRow, RowFault};
 use super::person::{ListedPerson, RowFingerprint};
 use super::read::{MemberList, Understood};
-use super::text::{cleaned, loosely, quoted};
+use super::text::{cleaned, quoted};
 
 /// Somebody who was invited or has joined. An id can have two of these: from the invitation and from the ledger, whose
 /// names differ after a renaming.
@@ -135,6 +135,7 @@ impl MemberList {
         matcher.match_ids(rules);
         matcher.match_names();
         matcher.refuse_lookalikes();
+        matcher.refuse_second_ids();
         let matches = matcher.matches;
         let mut rows = Vec::new();
         for (person, found) in self.people.into_iter().zip(matches) {
@@ -323,6 +324,21 @@ impl<'m> RowMatcher<'m> {
                     false => known.doubt(),
                 };
                 self.taken.extend(is_certain.then_some(known.id));
+            }
+        }
+    }
+
+    /// Refuses a new id for a person who has another row. Whoever already has two ids keeps them.
+    fn refuse_second_ids(&mut self) {
+        let is_new = |found: &RowMatch| matches!(found, Ok((RowStep::Invite, _)));
+        let mut rows = Vec::from_iter(self.people.iter().zip(&mut self.matches));
+        rows.sort_by_key(|(_, found)| is_new(found));
+        let mut seen = RepeatedPeople::default();
+        for (person, found) in rows {
+            if let Some((first, _)) = seen.add(person.line, [Some(person.identity())])
+                && is_new(found)
+            {
+                *found = Err(RowFault::RepeatedPerson(first));
             }
         }
     }

@@ -3,16 +3,17 @@
 use std::collections::HashMap;
 
 use aegis_language::{Text, t};
-use aegis_spreadsheets::{DecodedFile, FileOrigin, SheetRow};
+use aegis_spreadsheets::{
+    DecodedFile, FileOrigin, HeadingKind, RepeatedPeople, SheetRow, is_title, mentions_names,
+};
 use serde::Serialize;
 
 use super::columns::{ListColumn, Meaning, cells};
 use super::error::{BYTES_MAX, ROWS_MAX, RefusedRow, RowFault, UnreadableList};
-use super::headings::{HeadingKind, is_title, mentions_names};
 use super::layout::{ListLayout, SHORT_TITLE_ROWS, check_width};
 use super::name::{is_note, is_partial};
 use super::person::ListedPerson;
-use super::text::{address, is_data, lines, loosely, quoted};
+use super::text::{address, is_data, lines, quoted};
 
 /// The people in a list, and the rows that were refused.
 #[derive(Clone, Debug)]
@@ -306,25 +307,27 @@ impl<'l> ListReader<'l> {
         }
     }
 
-    /// Refuses rows that repeat a person. Returns the lines of those who only share a name.
+    /// Refuses rows that repeat a person with the same id, or with none. Returns the lines of those who only share a name.
     fn refuse_repeated(&mut self) -> Vec<u64> {
-        let (mut seen, mut by_name) = (HashMap::new(), HashMap::<_, Vec<u64>>::new());
+        let (mut seen, mut by_name) = (
+            RepeatedPeople::default(),
+            HashMap::<_, HashMap<_, _>>::new(),
+        );
         self.people.retain(|person| {
-            let (line, name) = (person.line, loosely(&person.name));
-            let fingerprint = person.fingerprint();
-            let details = fingerprint.mail.unwrap_or(fingerprint.row);
-            let key = (name.clone(), details, person.id.clone());
-            let first = *seen.entry(key).or_insert(line);
-            if first == line {
-                by_name.entry(name).or_default().push(line);
-            } else {
-                let reason = RowFault::RepeatedPerson(first);
-                self.refused.push(RefusedRow { line, reason });
-            }
-            first == line
+            let (line, (name, details)) = (person.line, person.identity());
+            let repeated = seen.add(line, [Some((name.clone(), details, person.id.clone()))]);
+            by_name
+                .entry(name)
+                .or_default()
+                .entry(details)
+                .or_insert(line);
+            let reason = repeated.map(|(first, _)| RowFault::RepeatedPerson(first));
+            self.refused
+                .extend(reason.map(|reason| RefusedRow { line, reason }));
+            repeated.is_none()
         });
         let shared = by_name.into_values().filter(|lines| lines.len() > 1);
-        let mut namesakes: Vec<_> = shared.flatten().collect();
+        let mut namesakes: Vec<_> = shared.flat_map(HashMap::into_values).collect();
         namesakes.sort_unstable();
         namesakes
     }

@@ -144,6 +144,43 @@ fn a_list_without_clear_names_is_refused() {
 }
 
 #[test]
+fn a_second_answer_to_a_form_gives_no_second_id() {
+    let text = include_str!("../../../../tests/data/tables/members-twice.csv");
+    assert_eq!(steps(&plan(text)), "Invite 1, Invite 2, refused 4");
+    let mut known = invite(&plan(text), KnownState::Joined);
+    known.push(KnownPerson {
+        id: "3".parse().unwrap(),
+        ..known[0].clone()
+    });
+    assert_eq!(
+        steps(&plan_with(text, &known, &RULES)),
+        "Joined 1, Joined 2, Joined 3"
+    );
+    assert_eq!(
+        steps(&plan_with(text, &known[1..], &RULES)),
+        "Joined 2, Joined 3, refused 2"
+    );
+}
+
+#[test]
+fn an_anonymous_form_can_ask_for_the_name() {
+    let rows = plan(include_str!(
+        "../../../../tests/data/tables/members-own-question.csv"
+    ))
+    .rows;
+    let people = rows
+        .iter()
+        .map(|row| (&*row.person.name, row.person.mail.as_deref().unwrap()));
+    assert_eq!(
+        Vec::from_iter(people),
+        [
+            ("Dora Elm", "dora@example.org"),
+            ("Eli Fir", "eli@example.org")
+        ]
+    );
+}
+
+#[test]
 fn a_doubtful_row_is_refused_with_its_line() {
     for (row, expected) in [
         (",ben,,", "the name is missing"),

@@ -5,8 +5,6 @@ use unicode_normalization::UnicodeNormalization as _;
 
 /// The longest quotation of a cell in a message, in characters.
 const QUOTED_CHARS_MAX: usize = 60;
-/// Texts are compared by this many characters. One character can decompose into 18.
-const COMPARED_CHARS_MAX: usize = 600;
 /// The longest mail address (RFC 5321).
 const ADDRESS_BYTES_MAX: usize = 254;
 
@@ -40,30 +38,6 @@ pub(super) fn cleaned(cell: &str) -> String {
 const fn is_invisible(char: char) -> bool {
     matches!(char, '\u{ad}' | '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'
         | '\u{2066}'..='\u{2069}' | '\u{feff}')
-}
-
-/// Returns the words of a text in lower case, without accents and punctuation.
-pub(super) fn words(text: &str) -> Vec<String> {
-    let plain = if text.is_ascii() {
-        text[..text.len().min(COMPARED_CHARS_MAX)].to_ascii_lowercase()
-    } else {
-        let is_accent = |char: &char| matches!(char, '\u{300}'..='\u{36f}');
-        let start = text.chars().take(COMPARED_CHARS_MAX);
-        let parts = start.nfkd().take(COMPARED_CHARS_MAX);
-        let plain: String = parts.filter(|char| !is_accent(char)).collect();
-        plain.to_lowercase()
-    };
-    let is_mark = unicode_normalization::char::is_combining_mark;
-    let words = plain.split(|char: char| !char.is_alphanumeric() && !is_mark(char));
-    let words = words.filter(|word| !word.is_empty());
-    words.map(str::to_owned).collect()
-}
-
-/// Returns the same text for `Lee, Zoë` and `zoe lee`.
-pub(super) fn loosely(name: &str) -> String {
-    let mut words = words(name);
-    words.sort_unstable();
-    words.join(" ")
 }
 
 /// Whether a cell is an address, a number or the like, and so no part of a name.

@@ -76,6 +76,19 @@ fn exports_of_forms_are_counted_without_options_about_the_file() {
 #[test]
 fn a_table_with_two_readings_is_refused_with_the_option_that_decides() {
     for (name, method, option, winner) in [
+        ("two-motions", "plurality", "--question 1", "Against"),
+        ("two-names", "approval", "--choose 2", "Cy"),
+        ("two-races", "approval", "--question Chair", "Ben"),
+        ("split-names", "plurality", "--repeated-voters last", "Ben"),
+        ("answer-token", "plurality", "--repeated-voters last", "Ben"),
+        (
+            "paid-parking",
+            "approval",
+            "--candidate Paid",
+            "Paid parking",
+        ),
+        ("title-and-date", "plurality", "--headings 2", "Ben"),
+        ("no-headings", "ranked-choice", "--headings 0", "Ben"),
         ("scores", "condorcet", "--cells scores", "Ben"),
         ("three-is-best", "condorcet", "--cells scores", "Ben"),
         ("voters-in-columns", "ranked-choice", "--transpose", "Ben"),
@@ -168,4 +181,62 @@ fn the_result_says_how_the_file_was_read() {
         report["file_remarks"][0],
         "Previews and tests of the form, which are not counted: 2."
     );
+}
+
+#[test]
+fn tables_that_look_like_others_are_counted_as_they_are_meant() {
+    for (line, votes) in [
+        (
+            "two-motions --method plurality --question Motion␣1",
+            json!({"Against": 3, "For": 2}),
+        ),
+        (
+            "numbered-days --method approval",
+            json!({"1 March": 2, "2 March": 5, "3 March": 1}),
+        ),
+        (
+            "two-names --method approval --seats 2 --choose 2",
+            json!({"Ann": 3, "Ben": 2, "Cy": 6, "Dee": 1}),
+        ),
+        (
+            "qualtrics-write-in --method plurality --question Chair",
+            json!({"Ann": 1, "Ben": 3, "Write-in": 0}),
+        ),
+        (
+            "two-races --method approval --question Chair",
+            json!({"Ann": 1, "Ben": 2}),
+        ),
+        (
+            "split-names --method plurality --repeated-voters last",
+            json!({"Ann": 1, "Ben": 2}),
+        ),
+        (
+            "answer-token --method plurality --repeated-voters last",
+            json!({"Ann": 1, "Ben": 2}),
+        ),
+        (
+            "count-row --method plurality",
+            json!({"Ann": 2, "Ben": 3, "Cy": 0}),
+        ),
+        (
+            "greater-than --method plurality",
+            json!({"Spend > 500": 2, "Save": 1, "Wait": 0}),
+        ),
+        (
+            "doodle --method approval",
+            json!({"Monday": 2, "Tuesday": 4, "Friday": 1}),
+        ),
+        (
+            "framadate --method approval",
+            json!({"2027-03-08 10:00": 1, "2027-03-08 14:00": 1, "2027-03-09 10:00": 3}),
+        ),
+    ] {
+        assert_eq!(report(line)["votes"], votes, "{line}");
+    }
+}
+
+#[test]
+fn marks_are_no_candidates() {
+    let refusal = run_on(&table("numbered-marks.csv"), "--no-transpose").unwrap_err();
+    assert!(refusal.contains("the ballots are no rankings"), "{refusal}");
 }

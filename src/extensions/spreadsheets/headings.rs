@@ -1,16 +1,16 @@
-//! The words that people write above and below the columns of a list, in common languages.
+//! The words that people write above and below the columns of a table, in common languages.
 
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
-use super::text::words;
+use crate::people::words;
 
 /// No known heading is longer, even with a remark in brackets.
 const HEADING_BYTES_MAX: usize = 200;
 
 /// The kind of a known heading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum HeadingKind {
+pub enum HeadingKind {
     FullName,
     /// A whole name, or the part of it that no other column has: `Vorname;Name` and `Name,Surname` are both usual.
     Name,
@@ -20,6 +20,10 @@ pub(super) enum HeadingKind {
     MiddleName,
     LastName,
     Mail,
+    /// A number or an account that each person has once.
+    Account,
+    /// A code for each person, or for each answer.
+    Token,
     Id,
     Weight,
     /// A number that may or may not be meant as a weight. In most cooperatives, shares do not give votes.
@@ -28,7 +32,7 @@ pub(super) enum HeadingKind {
     Link,
 }
 
-const HEADINGS: [(HeadingKind, &str); 11] = [
+const HEADINGS: [(HeadingKind, &str); 13] = [
     (
         HeadingKind::FullName,
         "full name, display name, complete name, first and last name, first name and last name, name and surname, \
@@ -42,7 +46,7 @@ const HEADINGS: [(HeadingKind, &str); 11] = [
     ),
     (
         HeadingKind::Name,
-        "name, names, member name, member's name, name of member, Namen, nom, noms, nombre, nombres, nome, naam, namn, \
+        "name, names, voter name, member name, member's name, name of member, Namen, nom, noms, nombre, nombres, nome, naam, namn, \
          navn, nimi, név, nume, nama, isim, имя, ім'я, όνομα, الاسم, שם, नाम, ชื่อ, 名前, お名前, 名字, 이름",
     ),
     (
@@ -59,7 +63,7 @@ const HEADINGS: [(HeadingKind, &str); 11] = [
     ),
     (
         HeadingKind::MiddleName,
-        "middle name, middle names, segundo nombre, tussenvoegsel, отчество",
+        "middle name, middle names, second name, segundo nombre, tussenvoegsel, отчество",
     ),
     (
         HeadingKind::LastName,
@@ -77,6 +81,13 @@ const HEADINGS: [(HeadingKind, &str); 11] = [
          adres email, e-posta, почта, эл. почта, электронная почта, البريد الإلكتروني, דוא\"ל, אימייל, ईमेल, อีเมล, \
          メール, メールアドレス, 邮箱, 电子邮件, 电子邮箱, 電子郵件, 이메일",
     ),
+    (
+        HeadingKind::Account,
+        "voter id, voter number, voter no, member id, member number, member no, membership number, Mitgliedsnummer, \
+         student id, student number, employee number, employee id, user id, user name, user, login, access code, wallet, \
+         wallet address",
+    ),
+    (HeadingKind::Token, "token"),
     (HeadingKind::Id, "id, agent id"),
     (
         HeadingKind::Weight,
@@ -92,8 +103,9 @@ const HEADINGS: [(HeadingKind, &str); 11] = [
 ];
 
 /// Forms ask with these words, as in "What is your name?".
-const QUESTIONS: [&str; 8] = [
+const QUESTIONS: [&str; 9] = [
     "whatisyour",
+    "whatsyour",
     "your",
     "ihre",
     "ihr",
@@ -130,7 +142,8 @@ static KINDS: LazyLock<HashMap<String, HeadingKind>> = LazyLock::new(|| {
 });
 
 impl HeadingKind {
-    pub(super) fn of(heading: &str) -> Option<Self> {
+    #[must_use]
+    pub fn of(heading: &str) -> Option<Self> {
         if heading.len() > HEADING_BYTES_MAX {
             return None;
         }
@@ -149,7 +162,8 @@ impl HeadingKind {
         known(heading).or_else(without_remark)
     }
 
-    pub(super) const fn is_name(self) -> bool {
+    #[must_use]
+    pub const fn is_name(self) -> bool {
         matches!(
             self,
             Self::FullName | Self::Name | Self::Person | Self::FirstName | Self::LastName
@@ -158,7 +172,8 @@ impl HeadingKind {
 }
 
 /// Whether a text has a word like "members".
-pub(super) fn is_title(text: &str) -> bool {
+#[must_use]
+pub fn is_title(text: &str) -> bool {
     // "Member 1" is a usual name in a trial, and "Person" is a surname.
     let is_plural = |word: &String| word.ends_with('s') || word.starts_with("mitglieder");
     let mut plurals = words(text).into_iter().filter(is_plural);
@@ -166,16 +181,18 @@ pub(super) fn is_title(text: &str) -> bool {
 }
 
 /// Whether a text has a word like "name", as unknown headings often do.
-pub(super) fn mentions_names(text: &str) -> bool {
+#[must_use]
+pub fn mentions_names(text: &str) -> bool {
     let mut words = words(text).into_iter();
     words.any(|word| KINDS.get(&word) == Some(&HeadingKind::Name))
 }
 
-pub(super) fn is_total(cell: &str) -> bool {
+#[must_use]
+pub fn is_total(cell: &str) -> bool {
     let mut words = words(cell);
     words.retain(|word| !word.starts_with(char::is_numeric));
     let is_known = |word: &str| TOTALS.contains(&word);
     words.first().is_some_and(|word| is_known(word))
         || is_known(&words.concat())
-        || words == ["sum"]
+        || matches!(words.concat().as_str(), "sum" | "average" | "mean")
 }

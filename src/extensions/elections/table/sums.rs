@@ -1,0 +1,148 @@
+//! Finds the rows that sum up the others.
+
+use aegis_spreadsheets::{SheetRow, is_total};
+
+use super::column::{Column, is_time};
+use super::doubts::ReadingDoubt;
+use super::heading::is_proper;
+use super::identity::is_address;
+use super::survey::ElectionTable;
+use super::ticks::tick;
+use crate::fault::FileFault;
+use crate::{CellContent, ReadFlag};
+
+/// The most rows of sums that are detected. Each takes another pass over the table.
+const SUMS_MAX: usize = 4;
+
+/// What a row that looks like sums is taken for.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SumGuess {
+    Sums,
+    LikelySums,
+    LikelyBallot,
+}
+
+/// Tests the last and the first row. Returns whether one of them is left out from now on.
+pub(super) fn leave_out(table: &mut ElectionTable<'_>, last: &SheetRow) -> bool {
+    if !table.options.sums.is_empty() || table.source.sums.len() == SUMS_MAX {
+        return false;
+    }
+    let at_end = guess(table, last).map(|guess| (last.line(), guess));
+    let at_start = table
+        .sample
+        .first()
+        .and_then(|row| Some((row.line(), guess(table, row)?)));
+    let Some((line, guess)) =
+        at_end.or(at_start.filter(|(_, guess)| *guess != SumGuess::LikelyBallot))
+    else {
+        return false;
+    };
+    let source = &mut table.source;
+    let flags = |more| {
+        Vec::from_iter(
+            source
+                .sums
+                .iter()
+                .copied()
+                .chain([more])
+                .map(ReadFlag::Sums),
+        )
+    };
+    if guess != SumGuess::Sums {
+        source.doubts.push(ReadingDoubt {
+            other: flags(if guess == SumGuess::LikelySums {
+                0
+            } else {
+                line
+            }),
+            refusal: FileFault::UnclearSums.or(flags(line)).or(flags(0)).at(line),
+        });
+    }
+    guess != SumGuess::LikelyBallot && source.sums.insert(line)
+}
+
+/// Sums are numbers, after at most one label that no other row has.
+fn guess(table: &ElectionTable<'_>, row: &SheetRow) -> Option<SumGuess> {
+    let mut cells = table
+        .columns
+        .iter()
+        .zip(row.cells())
+        .filter(|(_, cell)| !cell.is_empty())
+        .peekable();
+    let label = cells
+        .next_if(|(column, cell)| column.number(cell).is_none())
+        .map_or("", |(_, cell)| cell);
+    let cells = Vec::from_iter(cells);
+    let uses: u32 = table
+        .columns
+        .iter()
+        .map(|it| it.count(|cell| cell == label))
+        .sum();
+    if cells.is_empty()
+        || uses > 1
+        || is_time(label)
+        || is_address(label)
+        || cells
+            .iter()
+            .any(|(_, cell)| cell.contains(char::is_alphabetic))
+    {
+        return None;
+    }
+    let adds_up = table.rows > 2
+        && !cells
+            .iter()
+            .all(|(column, _)| column.is_serial() || column.is_id())
+        && (0..3).any(|way| {
+            cells
+                .iter()
+                .all(|(column, cell)| adds_up(column, cell)[way])
+        });
+    if is_total(label) || !adds_up {
+        return is_total(label).then_some(if adds_up {
+            SumGuess::Sums
+        } else {
+            SumGuess::LikelySums
+        });
+    }
+    let numbers = cells.iter().filter_map(|(column, cell)| column.rank(cell));
+    let highest = numbers.clone().max().unwrap_or(0);
+    let is_highest = cells.iter().all(|(column, _)| {
+        column
+            .greatest
+            .as_ref()
+            .is_none_or(|(number, cell)| *number < highest || cell.line == row.line())
+    });
+    let has_gaps = table
+        .columns
+        .iter()
+        .any(|it| it.firsts > 0 && !it.is_serial() && !it.is_id() && row.cell(it.at).is_empty());
+    let has_scores = matches!(
+        table.options.cells,
+        Some(CellContent::Scores | CellContent::Shares)
+    );
+    if highest > 1
+        && cells
+            .iter()
+            .any(|(column, _)| column.numbers == 1 && column.texts > 1)
+    {
+        Some(SumGuess::Sums)
+    } else if highest < 2 || !is_highest {
+        None
+    } else if cells.len() < 2 || has_gaps || is_proper(numbers) || (has_scores && highest <= 10) {
+        Some(SumGuess::LikelyBallot)
+    } else {
+        Some(SumGuess::Sums)
+    }
+}
+
+/// Whether a cell is the sum of the other numbers in its column, the number of its other ticks, and that of its answers.
+fn adds_up(column: &Column, cell: &str) -> [bool; 3] {
+    let Some(number) = column.number(cell) else {
+        return [false; 3];
+    };
+    let ticks = column
+        .count(|it| tick(column, it) == Some(true))
+        .saturating_sub(u32::from(tick(column, cell) == Some(true)));
+    let answers = column.count(|_| true) - 1;
+    [column.sum - number, ticks.into(), answers.into()].map(|sum| (sum - number).abs() < 0.005)
+}
