@@ -65,6 +65,14 @@ pub(crate) struct Snapshots {
     pub(crate) failures: TransferFailures,
 }
 
+pub(crate) struct TransferInterruption<'s>(&'s watch::Sender<bool>);
+
+impl Drop for TransferInterruption<'_> {
+    fn drop(&mut self) {
+        self.0.send_replace(false);
+    }
+}
+
 impl Snapshots {
     pub(crate) fn new(
         store: Store,
@@ -92,10 +100,12 @@ impl Snapshots {
         self.guard.compare(view);
     }
 
-    /// Ends all transfers, and waits for the file that one of them may be writing.
-    pub(crate) async fn interrupt_transfers(&self) {
+    /// Makes all transfers fail until the result is dropped, and waits for the file that one of them may be writing.
+    pub(crate) async fn interrupt_transfers(&self) -> TransferInterruption<'_> {
         self.interrupted.send_replace(true);
+        let interruption = TransferInterruption(&self.interrupted);
         drop(self.writing.lock().await);
+        interruption
     }
 
     /// Returns a builder for a snapshot of the current state, or `None` while a snapshot is being sent to a follower.

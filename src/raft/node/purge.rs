@@ -20,6 +20,7 @@ impl RaftNode {
         let trigger = self.core.trigger();
         // Only entries that a snapshot contains are purged. An error means that the core has stopped.
         let has_snapshot = async {
+            let mut interruption = None;
             loop {
                 trigger.snapshot().await.map_err(|_| LogInUse)?;
                 let wait = self.core.wait(Some(SNAPSHOT_RETRY));
@@ -31,11 +32,12 @@ impl RaftNode {
                     return Ok(());
                 }
                 // A follower that never finishes must not keep erased texts here.
-                self.snapshots.interrupt_transfers().await;
+                if interruption.is_none() {
+                    interruption = Some(self.snapshots.interrupt_transfers().await);
+                }
             }
         };
         let taken = tokio::time::timeout(deadline, has_snapshot).await;
-        self.snapshots.interrupted.send_replace(false);
         taken.unwrap_or(Err(LogInUse))?;
         trigger.purge_log(upto).await.map_err(|_| LogInUse)?;
         let wait = self.core.wait(Some(deadline));
