@@ -21,7 +21,7 @@ AS_CLIPPY := RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-drive
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
-PYTHON := benches/*.py benches/front/run tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
+PYTHON := benches/*.py benches/{compare,front}/run tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*/*.sh) tests/data/released/make tests/{containers,kubernetes}/{up,run}
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.

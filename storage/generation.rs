@@ -17,12 +17,14 @@ use crate::applied::Applied;
 use crate::codec::{self, key};
 use crate::database::Database;
 use crate::schema::{Db, Family, ZSTD_LEVEL, owned_key, table_end, with_key};
+use crate::versions::RowVersions;
 
 /// The database to which a generation's column families belong, and the generation's number.
 pub(crate) struct GenerationOwner {
     pub(crate) database: Arc<Database>,
     pub(crate) number: u64,
     zstd: Once,
+    versions: RowVersions,
 }
 
 /// The open column families of a generation, in the order of [`Family::ALL`].
@@ -62,6 +64,7 @@ impl Generation {
                 database,
                 number,
                 zstd,
+                versions: RowVersions::new(),
             },
             |owner| {
                 let handle = |family: Family| {
@@ -88,6 +91,10 @@ impl Generation {
 
     pub(crate) fn database(&self) -> &Arc<Database> {
         &self.borrow_owner().database
+    }
+
+    pub(crate) fn versions(&self) -> &RowVersions {
+        &self.borrow_owner().versions
     }
 
     pub(crate) fn columns(&self) -> &Columns<'_> {

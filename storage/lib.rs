@@ -75,6 +75,7 @@ mod space;
 mod state;
 mod store;
 mod torn;
+mod versions;
 mod view;
 mod watermark;
 mod writer;

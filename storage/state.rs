@@ -52,6 +52,7 @@ impl StateBatch {
         let mut count = 0;
         for change in changes {
             check_size(change)?;
+            generation.versions().announce(change.table, &change.key);
             if change.value.is_some() && change.table.level().allows_zstd() {
                 generation.use_zstd();
                 generation.database().zstd_mark.set();
@@ -86,6 +87,7 @@ impl StateBatch {
         generation
             .database()
             .write(&self.batch, WriteOptions::new())?;
+        generation.versions().finish_write();
         Ok(AppliedReport {
             duration: start.elapsed(),
             changes: self.changes,

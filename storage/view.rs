@@ -4,7 +4,7 @@
 use std::ops::ControlFlow;
 use std::sync::Arc;
 
-use aegis_ledger::{Archive, ArchiveError, ScanOrder, Table};
+use aegis_ledger::{Archive, ArchiveError, RowGroup, RowVersion, ScanOrder, Table};
 use rocksdb::{ReadOptions, SnapshotWithThreadMode};
 use self_cell::self_cell;
 
@@ -35,10 +35,13 @@ self_cell!(
 #[derive(Clone)]
 pub struct StoreView {
     frozen: Arc<FrozenGeneration>,
+    /// The view contains at least so many writes.
+    writes: u64,
 }
 
 impl StoreView {
     pub(crate) fn of(generation: Arc<Generation>) -> Self {
+        let writes = generation.versions().finished();
         let frozen = FrozenGeneration::new(generation, |generation| {
             let snapshot = generation.database().db.snapshot();
             let mut read = ReadOptions::default();
@@ -47,6 +50,7 @@ impl StoreView {
         });
         Self {
             frozen: Arc::new(frozen),
+            writes,
         }
     }
 
@@ -96,6 +100,15 @@ impl Archive for StoreView {
         visit: &mut dyn FnMut(&[u8], &[u8]) -> ControlFlow<()>,
     ) -> Result<(), ArchiveError> {
         self.reader().scan(table, from, to, order, visit)
+    }
+
+    fn version(&self, rows: RowGroup) -> Option<RowVersion> {
+        let generation = self.frozen.borrow_owner();
+        let write = generation.versions().last_write(rows);
+        (write <= self.writes).then(|| RowVersion {
+            generation: generation.number(),
+            write,
+        })
     }
 }
 

@@ -19,6 +19,7 @@ mod rate_limit;
 mod rates;
 mod read_pass;
 pub(crate) mod reasons;
+pub(crate) mod result_cache;
 mod tokens;
 mod vote_cache;
 
@@ -96,6 +97,7 @@ pub(crate) struct Service {
     pub(crate) rates: Rates,
     pub(crate) draft_reads: FairQueue,
     ballot_groups: Arc<BallotGroups>,
+    pub(crate) result_cache: result_cache::ResultCache,
     pub(crate) vote_cache: VoteCache,
     pub(crate) advice_cache: Arc<aegis_advice::AdviceCache>,
     pub(crate) ballot_trees: BallotTrees,
@@ -139,6 +141,7 @@ impl Service {
             writes: LimitedResource::per_holder(settings.writes_max),
             rates: Rates::new(settings.rates),
             draft_reads: FairQueue::new(DRAFT_READS.0, DRAFT_READS.1),
+            result_cache: result_cache::ResultCache::default(),
             vote_cache: VoteCache::default(),
             advice_cache: Arc::default(),
             ballot_trees: BallotTrees::default(),
@@ -164,7 +167,7 @@ impl Service {
     }
 
     /// Counts a write that is in progress towards the caller's limit.
-    fn take_write_share(&self, identity: &CallerIdentity) -> Result<Share, Problem> {
+    pub(crate) fn take_write_share(&self, identity: &CallerIdentity) -> Result<Share, Problem> {
         self.writes.take_one(identity.holders()).ok_or_else(|| {
             PROPOSALS_FAILED.with([("reason", "busy")]).increment(1);
             Problem::busy(

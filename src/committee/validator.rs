@@ -35,7 +35,7 @@ use crate::backdating::Backdating;
 use crate::complaints::Complaints;
 use crate::counts::Counts;
 use crate::disk::SafetyDisk;
-use crate::distrust::DistrustedNodes;
+use crate::distrust::{DistrustedNodes, Leader};
 use crate::error::ValidatorError;
 use crate::fetch::{Announcements, Fetcher};
 use crate::follow::LedgerFollower;
@@ -53,9 +53,7 @@ use crate::status::{ValidatorStatus, note};
 use crate::sums::SealedSums;
 use crate::validator::post_quantum::PostQuantumSeat;
 
-/// Delay of each seat before it submits a certificate, for each seat between the primary of the certificate's view and
-/// this seat. The primary submits the certificate at once. The others submit it in turn, and only if the ledger still
-/// lacks it.
+/// One seat submits a certificate at once. The others follow in turn at this interval, if the ledger still lacks it.
 const RECORD_PAUSE: Duration = Duration::from_millis(150);
 /// Pause before a certificate that was not recorded is submitted again.
 const RECORD_RETRY: Duration = Duration::from_millis(500);
@@ -467,7 +465,9 @@ impl ValidatorLoop {
                 value,
                 locked,
             } => return self.judge(view, sequence, &value, locked).map(Some),
-            ReplicaEffect::Decided(certificate) => session.decided(certificate, observer),
+            ReplicaEffect::Decided(certificate) => {
+                session.decided(certificate, self.context.recorder.leader().leader, observer);
+            }
             ReplicaEffect::Stable(stable) => {
                 tracing::debug!(
                     ordinal = stable.head().sequence.0,
@@ -641,7 +641,12 @@ impl EpochSession {
 
     /// Handles a decision of the committee, whose certificate must now get into the ledger. The primary of the
     /// certificate's view submits it. The other seats follow one after another if the ledger still lacks it.
-    fn decided(&mut self, certificate: Arc<Certificate>, observer: &dyn ValidatorObserver) {
+    fn decided(
+        &mut self,
+        certificate: Arc<Certificate>,
+        leader: Option<Leader>,
+        observer: &dyn ValidatorObserver,
+    ) {
         let ordinal = Ordinal(certificate.sequence());
         if let Some(uncertified) = self.follower.uncertified(ordinal) {
             observer.decided(Sequence(ordinal.0), uncertified.read_at.elapsed());
@@ -649,7 +654,14 @@ impl EpochSession {
             return;
         }
         let seats = self.committee.seats();
-        let first = seats.primary(certificate.view());
+        // The seat on the leader's node need not forward the certificate.
+        let first = leader.map_or(self.me, |leader| {
+            let found = self
+                .last_sender
+                .iter()
+                .find(|(_, node)| node.get() == leader.node);
+            found.map_or(seats.primary(certificate.view()), |(seat, _)| *seat)
+        });
         let turn = (seats.count() + self.me.0 - first.0) % seats.count();
         let due = Instant::now() + RECORD_PAUSE * u32::from(turn);
         self.unrecorded.insert(

@@ -179,7 +179,9 @@ pub use signers::sessions::REJOIN_MS;
 pub use signers::ssh::{SshRequest, SshSettings};
 pub use signers::subject::{SignerProposal, SignerSubject};
 pub use signers::submission::SIGNERS_MAX;
-pub use tables::archive::{Archive, ArchiveError, Change, ScanOrder, Visitor};
+pub use tables::archive::{
+    Archive, ArchiveError, Change, RowGroup, RowVersion, ScanOrder, Visitor,
+};
 pub use tables::ballot_form::BallotForm;
 pub use tables::duties;
 pub use tables::epochs::Epoch;

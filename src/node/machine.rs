@@ -264,7 +264,11 @@ impl Machine for LedgerMachine {
         if let Some(traces) = &mut self.traces {
             traces.begin(index.0, &entry.payload, &command.command);
         }
-        let (closings, level) = (ledger.core().closings, ledger.core().level);
+        let (closings, certified, level) = (
+            ledger.core().closings,
+            ledger.core().certified,
+            ledger.core().level,
+        );
         let incarnation = ledger.core().incarnation;
         let asks_to_compare = matches!(command.command, Command::CompareTables);
         // The answer to an entry with an idempotency key can be that of another entry.
@@ -304,8 +308,8 @@ impl Machine for LedgerMachine {
         let done = AppliedCommand {
             changes: applied.changes,
             answer,
-            // The committee can certify a closing only once the nodes have it on disk.
-            urgent: ledger.core().closings != closings,
+            // The committee can certify a closing only once the nodes have it, and their clients wait for its certificate.
+            urgent: ledger.core().closings != closings || ledger.core().certified != certified,
             // Tables that an older level has left are compared once when the level rises.
             compares: ledger.core().level.compares_tables()
                 && (asks_to_compare || !level.compares_tables()),

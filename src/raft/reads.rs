@@ -8,6 +8,9 @@
 //! If a round fails because there is no leader or leadership is being transferred, it is repeated until the deadline.
 //! If the cluster has been without a leader for longer than the deadline, a read fails almost at once.
 
+mod gathering;
+
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::StreamExt;
@@ -18,6 +21,7 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::{Instant, sleep_until, timeout_at};
 use tokio_util::sync::CancellationToken;
 
+use self::gathering::GatheredReaders;
 use crate::apply::state::Core;
 use crate::leader_access::LeaderAccess;
 use crate::retry::RetryPause;
@@ -54,6 +58,7 @@ struct WaitingReader {
 #[derive(Clone)]
 pub(crate) struct ReadBarriers {
     queue: mpsc::Sender<WaitingReader>,
+    gathered: Arc<GatheredReaders>,
     leader_access: LeaderAccess,
     deadline: Duration,
     leaderless: watch::Receiver<Option<Leaderless>>,
@@ -81,6 +86,7 @@ impl ReadBarriers {
         };
         let this = Self {
             queue,
+            gathered: Arc::default(),
             leader_access,
             deadline,
             leaderless,
@@ -91,6 +97,10 @@ impl ReadBarriers {
     /// Waits until this node has applied all entries that were committed on any node when the call began. Returns the
     /// index that this node has applied.
     pub(crate) async fn wait(&self) -> Result<u64, BarrierError> {
+        self.gathered.share(|| self.clone().request()).await
+    }
+
+    async fn request(self) -> Result<u64, BarrierError> {
         let (reply, result) = oneshot::channel();
         let timeout = match &*self.leaderless.borrow() {
             Some(leaderless) => leaderless.read_timeout(self.deadline),

@@ -7,16 +7,18 @@ use aegis_answers::results::{Decision, DecisionList, ProposalResults};
 use aegis_answers::schema;
 use aegis_ledger::{
     AgentId, Archive, ArchiveError, ClosingRecord, DepartureCause, FullResult, Ordinal, ProposalNo,
-    ProposalRecord, Refusal, Status, query,
+    ProposalRecord, Refusal, Status, Visible, query,
 };
+use bytes::Bytes;
 use serde_json::value::RawValue;
 
 use super::long_poll::{LongPoll, wait_parameter};
-use crate::backend::Consistency;
+use crate::backend::{Consistency, LedgerView};
 use crate::problem::Problem;
 use crate::server::call::Call;
 use crate::server::query::encode;
 use crate::server::reply::{HandlerResult, Reply};
+use crate::service::result_cache::TrackedArchive;
 
 const READERS_NAMED_MAX: usize = 100;
 
@@ -42,11 +44,29 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
     let no = call.proposal()?;
     let mut parameters = call.query()?;
     let wait = wait_parameter(&mut parameters)?;
-    let consistency = parameters.finish()?;
+    let mut consistency = parameters.finish()?;
     if !wait.is_zero() {
         await_decision(call, no, wait, consistency).await?;
+        // The leader has confirmed an earlier view of this request.
+        consistency = Consistency::Stale;
     }
-    let view = call.read(consistency).await?;
+    let LedgerView { archive, index } = call.read_unfiltered(consistency).await?;
+    let (cache, key) = (&call.service().result_cache, (no, call.read_access()));
+    let body = match cache.get(&key, &*archive) {
+        Some(body) => body,
+        None => {
+            let source = TrackedArchive::new(archive);
+            let archive = Box::new(Visible::new(Box::new(source.clone()), call.read_access()));
+            let body = Box::pin(render(call, no, LedgerView { archive, index })).await?;
+            cache.insert(key, body.clone(), &source);
+            body
+        }
+    };
+    Ok(Reply::bytes("application/json", body).at(index))
+}
+
+/// The answer is cached, so it must depend on nothing but the view.
+async fn render(call: &Call, no: ProposalNo, view: LedgerView) -> Result<Bytes, Problem> {
     let proposal =
         query::proposal(&*view.archive, no)?.ok_or_else(|| Refusal::unknown_proposal(no))?;
     let frozen = proposal.record.frozen.as_ref();
@@ -55,7 +75,6 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
     let round = query::round(&*view.archive, no, proposal.record.round)?;
     let ignored = query::ignored_delegations(&*view.archive, no)?;
     let made_readers = made_readers(&*view.archive, &proposal.record)?;
-    let index = view.index;
     let mut full = None;
     if !frozen.options.is_empty() {
         let live = Arc::clone(&call.service().live_results);
@@ -70,7 +89,9 @@ pub(crate) async fn of_proposal(call: &Call) -> HandlerResult {
         ignored_delegations: Some(ignored).filter(|count| *count > 0),
         ..ProposalResults::new(&proposal, frozen, &document, full)
     };
-    Ok(Reply::json(&results).at(index))
+    Ok(serde_json::to_vec(&results)
+        .expect("answers have only text keys")
+        .into())
 }
 
 /// Returns at once for a draft, whose author may have forgotten to open it.

@@ -187,8 +187,8 @@ impl Call {
         })
     }
 
-    /// A view that hides nothing, for a caller who may read some space. The handler must answer only with data that all
-    /// spaces share.
+    /// A view that hides nothing, for a caller who may read some space. The handler must filter it, or answer only with
+    /// data that all spaces share.
     pub(crate) async fn read_unfiltered(
         &self,
         consistency: Consistency,

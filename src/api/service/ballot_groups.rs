@@ -31,6 +31,9 @@ const GROUP_WAIT_MAX: Duration = Duration::from_millis(20);
 /// After this time, an entry no longer holds back others. Validators learn of ballots only when they are submitted, so
 /// a leader must not be able to delay them by withholding its answers.
 const TURN_MAX: Duration = Duration::from_millis(100);
+/// An entry holds back others only as long as nodes may need to process it. After that, it waits for a link or a disk.
+const TURN_PER_ENTRY: Duration = Duration::from_millis(3);
+const TURN_PER_BALLOT: Duration = Duration::from_micros(500);
 /// An entry that has reached this size gets no further ballots.
 const GROUP_BYTES: usize = 256 << 10;
 
@@ -197,8 +200,10 @@ impl GroupTurn {
 
     async fn submit(self, ballots: Vec<ReceivedBallot>) -> Vec<Cast> {
         let groups = Arc::clone(&self.groups);
+        let count = u32::try_from(ballots.len()).unwrap_or(u32::MAX);
+        let turn = TURN_MAX.min(TURN_PER_ENTRY + TURN_PER_BALLOT * count);
         let mut submitted = pin!(groups.submit(ballots));
-        let in_time = timeout(TURN_MAX, &mut submitted).await;
+        let in_time = timeout(turn, &mut submitted).await;
         drop(self);
         match in_time {
             Ok(cast) => cast,

@@ -388,8 +388,7 @@ impl Ledger {
                     .as_ref()
                     .map_or(0, |frozen| frozen.policy.review_period_s);
                 record.next_at = Some(tx.time.plus_s(review_s));
-                self.store_pending(tx, record);
-                return Ok(());
+                return self.store_pending(tx, record);
             }
             _ => {}
         }
@@ -406,11 +405,17 @@ impl Ledger {
     }
 
     /// Stores a proposal, and adds it to the agenda if it has an automatic step.
-    fn store_pending(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) {
+    fn store_pending(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        record: ProposalRecord,
+    ) -> Result<(), ArchiveError> {
         tx.put(key::proposal(record.no), &record);
         if record.next_at.is_some() {
-            self.agenda.enter(tx, record);
+            let space = tx.space_of(record.no)?;
+            self.agenda.enter(tx, record, space);
         }
+        Ok(())
     }
 
     /// Starts to carry out an approved decision. Emergency actions are carried out at once. If the decision was already
@@ -433,8 +438,7 @@ impl Ledger {
             return self.monitor_after(tx, record, final_after);
         }
         record.next_at = final_after;
-        self.store_pending(tx, record);
-        Ok(())
+        self.store_pending(tx, record)
     }
 
     /// Starts to monitor a decision that was carried out, as soon as it can no longer be appealed.
@@ -450,8 +454,7 @@ impl Ledger {
             record.next_at = None;
             self.move_to(tx, &mut record, Status::Monitoring);
         }
-        self.store_pending(tx, record);
-        Ok(())
+        self.store_pending(tx, record)
     }
 
     /// Undoes the changes of an emergency action that was carried out at once but not approved again after an appeal.
@@ -542,8 +545,7 @@ impl Ledger {
         let acts = record.effect.is_some() || record.signer_use == Some(SignerUse::Define);
         record.next_at = acts.then(|| record.executable_from());
         self.move_to(tx, &mut record, Status::Implementation);
-        self.store_pending(tx, record);
-        Ok(())
+        self.store_pending(tx, record)
     }
 
     fn execute(
@@ -658,7 +660,8 @@ impl Ledger {
                 record.is_verified = false;
             }
         }
-        self.agenda.enter(tx, record.clone());
+        let space = tx.space_of(record.no)?;
+        self.agenda.enter(tx, record.clone(), space);
         self.keep_voting(tx, &mut record);
         self.use_key(tx, no, record.round, &frozen);
         let hides_answers = self.hides_answers(tx, no)?;

@@ -11,6 +11,7 @@ use crate::memory::state::Ledger;
 use crate::refusals::answer::Receipt;
 use crate::refusals::reason::Reason;
 use crate::refusals::refusal::Refusal;
+use crate::tables::archive::ArchiveError;
 use crate::tables::duties::AfterRestore;
 use crate::tables::record::{AppealDecision, AppealRecord, Appellant, ProposalRecord, key};
 use crate::tables::transaction::{CommandError, CommandResult, Transaction};
@@ -101,7 +102,7 @@ impl Operation for Appeal {
         appeal.appellants.push(Appellant { agent, grounds, at });
         tx.put(key::proposal(no), &appeal);
         if !joins_appeal {
-            ledger.suspend_execution(tx, record, appeal.until);
+            ledger.suspend_execution(tx, record, appeal.until)?;
         }
         Ok(Receipt::Stepped {
             proposal: no,
@@ -249,10 +250,12 @@ impl Ledger {
         tx: &mut Transaction<'_>,
         mut record: ProposalRecord,
         until: LedgerTime,
-    ) {
+    ) -> Result<(), ArchiveError> {
         record.next_at = Some(until);
         self.move_to(tx, &mut record, Status::Appealed);
-        self.agenda.enter(tx, record);
+        let space = tx.space_of(record.no)?;
+        self.agenda.enter(tx, record, space);
+        Ok(())
     }
 
     /// Lets a reviewer add information to an appeal.

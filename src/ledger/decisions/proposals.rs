@@ -121,6 +121,7 @@ impl Ledger {
             key: key::proposal(no),
             value: Some(text.into()),
         });
+        let space_id = space.as_ref().map(|space| space.id.clone());
         if let Some(mut space) = space {
             tx.put(key::proposal(no), &ProposalSpace(space.id.clone()));
             space.take_bytes(text.len());
@@ -129,7 +130,7 @@ impl Ledger {
         if *settings != ProposalSettings::default() {
             tx.put(key::proposal(no), settings);
         }
-        self.agenda.enter(tx, record.clone());
+        self.agenda.enter(tx, record.clone(), space_id);
         self.count_status(None, record.status);
         self.add_event(
             tx,
@@ -341,7 +342,7 @@ impl Ledger {
         let is_withdrawable =
             record.kind == ProposalType::Approval && self.core.level.withdraws_approvals();
         let status = match (kind, record.status) {
-            (Step::Review, Status::Draft) => self.review(tx, record),
+            (Step::Review, Status::Draft) => self.review(tx, record)?,
             (Step::Open, Status::Draft | Status::Review) => {
                 self.check_turn(tx, &record)?;
                 self.open_voting(tx, record, None)?
@@ -393,10 +394,15 @@ impl Ledger {
         })
     }
 
-    fn review(&mut self, tx: &mut Transaction<'_>, mut record: ProposalRecord) -> Status {
+    fn review(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        mut record: ProposalRecord,
+    ) -> Result<Status, CommandError> {
         self.move_to(tx, &mut record, Status::Review);
-        self.agenda.enter(tx, record);
-        Status::Review
+        let space = tx.space_of(record.no)?;
+        self.agenda.enter(tx, record, space);
+        Ok(Status::Review)
     }
 
     pub(crate) fn move_to(

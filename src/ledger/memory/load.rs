@@ -16,7 +16,7 @@ use crate::memory::state::deciders::DecidersRecord;
 use crate::memory::state::delegations::Delegations;
 use crate::memory::state::erasures::Erasures;
 use crate::memory::state::policies::Policies;
-use crate::memory::state::spaces::Spaces;
+use crate::memory::state::spaces::{ProposalSpace, Spaces};
 use crate::memory::state::voting::{RecordedBallot, StatementId, Voting, half};
 use crate::tables::archive::{Archive, ArchiveError, ScanOrder};
 use crate::tables::genesis::Genesis;
@@ -73,7 +73,9 @@ impl Ledger {
             }
             _ => None,
         };
-        self.agenda.load(OpenProposal { record, voting });
+        let space = ProposalSpace::read(archive, &key::proposal(no))?;
+        self.agenda
+            .load(OpenProposal { record, voting }, space.map(|it| it.0));
         Ok(())
     }
 

@@ -415,18 +415,12 @@ impl Ledger {
     /// Refuses a new proposal if the space has reached a limit.
     pub(crate) fn check_proposals_in(
         &self,
-        tx: &Transaction<'_>,
         space: &SpaceRecord,
         bytes: usize,
     ) -> Result<(), CommandError> {
         self.check_is_open(space)?;
         if space.quota.open_proposals.is_some() {
-            let mut open = 0_u32;
-            for record in self.agenda.records() {
-                let is_here = record.status.is_active()
-                    && tx.space_of(record.no)?.as_ref() == Some(&space.id);
-                open = open.saturating_add(u32::from(is_here));
-            }
+            let open = u32::try_from(self.agenda.count_active_in(&space.id)).unwrap_or(u32::MAX);
             within(Limit::OpenProposals, space.quota.open_proposals, open)?;
         }
         Ok(space.check_room(bytes)?)

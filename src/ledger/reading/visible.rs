@@ -23,7 +23,7 @@ use crate::types::ids::{AgentId, SpaceId};
 const PUBLIC_SPACES_MAX: usize = 64;
 
 /// The access rights of a reader.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct ReadAccess {
     /// Whether the reader may read all spaces.
     pub all: bool,

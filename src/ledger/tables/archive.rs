@@ -6,6 +6,7 @@
 
 use std::ops::ControlFlow;
 
+use crate::tables::record::key;
 use crate::tables::table::Table;
 use crate::types::codec::CodecError;
 
@@ -59,6 +60,52 @@ pub trait Archive: Send + Sync {
         order: ScanOrder,
         visit: Visitor<'_>,
     ) -> Result<(), ArchiveError>;
+
+    /// Two views with the same version of a group have the same rows in it. `None` means that the version is unknown.
+    /// Versions differ between nodes, so no rule may depend on them.
+    fn version(&self, _: RowGroup) -> Option<RowVersion> {
+        None
+    }
+}
+
+/// The rows of a table whose keys begin with the same eight bytes, such as those of one proposal.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct RowGroup {
+    pub table: Table,
+    /// `None` stands for all rows.
+    pub prefix: Option<u64>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct RowVersion {
+    /// Changes when a snapshot replaces all tables.
+    pub generation: u64,
+    pub write: u64,
+}
+
+impl RowGroup {
+    #[must_use]
+    pub fn of_key(table: Table, key: &[u8]) -> Self {
+        let bytes = std::array::from_fn(|at| key.get(at).copied().unwrap_or(0));
+        Self {
+            table,
+            prefix: Some(u64::from_be_bytes(bytes)),
+        }
+    }
+
+    /// Returns a group with all keys in `[from, to)`.
+    #[must_use]
+    pub fn of_range(table: Table, from: &[u8], to: Option<&[u8]>) -> Self {
+        let start = from.first_chunk::<8>();
+        let end = start.and_then(|start| key::after_prefix(start));
+        let is_within = to.zip(end).is_some_and(|(to, end)| *to <= *end);
+        Self {
+            table,
+            prefix: start
+                .filter(|_| is_within)
+                .map(|start| u64::from_be_bytes(*start)),
+        }
+    }
 }
 
 pub(crate) fn last_number(row_key: &[u8], what: &str) -> Result<u64, ArchiveError> {

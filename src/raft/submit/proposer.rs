@@ -22,9 +22,8 @@ use crate::wire::BATCH_BYTES_MAX;
 
 /// The maximum number of commands in a batch. Their results must also fit into one message.
 const BATCH_COMMANDS_MAX: usize = 512;
-/// The maximum number of batches in progress. With more batches, each would be smaller, and the throughput would not
-/// grow.
-const BATCHES_MAX: usize = 4;
+/// The maximum number of batches in progress. With fewer, commands wait for a turn on a long link.
+const BATCHES_MAX: usize = 16;
 
 /// Forms batches, starts attempts, holds submissions for further attempts, and returns the results.
 pub(crate) struct Proposer {

@@ -1,6 +1,7 @@
 //! Tables in memory, which can act as a node's disk, as the view of a batch that is not written yet, and as a snapshot.
 
 use std::collections::BTreeMap;
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::ops::{Bound, ControlFlow};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
@@ -232,6 +233,19 @@ impl Archive for Tables {
             .map(|((_, key), value)| (key.as_slice(), value.as_slice()));
         in_order(rows, order, visit);
         Ok(())
+    }
+
+    fn version(&self, group: RowGroup) -> Option<RowVersion> {
+        let mut hasher = DefaultHasher::new();
+        let rows = rows_between(&self.0, group.table, &[], None);
+        rows.filter(|((_, key), _)| {
+            group.prefix.is_none() || RowGroup::of_key(group.table, key) == group
+        })
+        .for_each(|row| row.hash(&mut hasher));
+        Some(RowVersion {
+            generation: 0,
+            write: hasher.finish(),
+        })
     }
 }
 

@@ -14,3 +14,4 @@ mod snapshots;
 mod support;
 mod tables;
 mod transfer;
+mod versions;

@@ -28,7 +28,7 @@ fn ballot(voter: &str) -> ReceivedBallot {
     }
 }
 
-/// Casts the ballots of all voters at once, and returns the voters of each entrsouth. The leader answers after `latency`.
+/// Casts the ballots of all voters at once, and returns the voters of each entry. The leader answers after `latency`.
 async fn entries(voters: &[&str], latency: Duration) -> Vec<String> {
     let entries = Arc::new(Mutex::new(Vec::new()));
     let submitted = Arc::clone(&entries);
@@ -68,4 +68,22 @@ async fn ballots_of_different_spaces_never_share_an_entry() {
     entries.sort();
     let expected = spaces.map(|space| [format!("{space}a"), format!("{space}b {space}c")]);
     assert_eq!(entries, expected.concat());
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_ballot_needs_one_round_trip_on_a_long_link() {
+    let round_trip = Duration::from_millis(30);
+    let groups = &BallotGroups::new(move |_| {
+        Box::pin(async move {
+            sleep(round_trip).await;
+            Err(SubmitError::Unknown)
+        })
+    });
+    join_all((0..16).map(|voter| async move {
+        sleep(round_trip * voter / 16).await;
+        let began = Instant::now();
+        assert!(groups.cast(ballot("a")).await.is_err());
+        assert!(began.elapsed() <= round_trip * 11 / 10);
+    }))
+    .await;
 }

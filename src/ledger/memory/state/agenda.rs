@@ -10,7 +10,7 @@ use super::voting::Voting;
 use crate::tables::record::{INCLUSION_GRACE_MS, ProposalRecord, key};
 use crate::tables::table::Table;
 use crate::tables::transaction::Transaction;
-use crate::types::ids::{AgentNo, LedgerTime, ProposalNo};
+use crate::types::ids::{AgentNo, LedgerTime, ProposalNo, SpaceId};
 use crate::types::kinds::Method;
 
 /// A proposal that can still change automatically.
@@ -25,6 +25,8 @@ pub(crate) struct OpenProposal {
 pub(crate) struct Agenda {
     open: BTreeMap<ProposalNo, OpenProposal>,
     due: BTreeSet<(LedgerTime, ProposalNo)>,
+    /// The spaces of the open proposals outside of `default`.
+    spaces: BTreeMap<ProposalNo, SpaceId>,
     /// The number of open proposals with a [slow count](OpenProposal::has_slow_count).
     slow_counts: usize,
 }
@@ -69,7 +71,13 @@ impl ProposalRecord {
 
 impl Agenda {
     /// Adds a proposal that the table contains.
-    pub(crate) fn load(&mut self, proposal: OpenProposal) {
+    pub(crate) fn load(&mut self, proposal: OpenProposal, space: Option<SpaceId>) {
+        self.spaces
+            .extend(space.map(|space| (proposal.record.no, space)));
+        self.insert(proposal);
+    }
+
+    fn insert(&mut self, proposal: OpenProposal) {
         self.due.extend(proposal.record.due());
         self.slow_counts = self
             .slow_counts
@@ -78,14 +86,20 @@ impl Agenda {
     }
 
     /// Adds a proposal without a vote in progress, or replaces it.
-    pub(crate) fn enter(&mut self, tx: &mut Transaction<'_>, record: ProposalRecord) {
+    pub(crate) fn enter(
+        &mut self,
+        tx: &mut Transaction<'_>,
+        record: ProposalRecord,
+        space: Option<SpaceId>,
+    ) {
+        self.spaces.extend(space.map(|space| (record.no, space)));
         tx.mark(Table::Open, key::proposal(record.no));
         self.put(record, None);
     }
 
     fn put(&mut self, record: ProposalRecord, voting: Option<Voting>) {
         self.forget(record.no);
-        self.load(OpenProposal { record, voting });
+        self.insert(OpenProposal { record, voting });
     }
 
     /// Removes a proposal that can no longer change automatically.
@@ -95,6 +109,7 @@ impl Agenda {
         no: ProposalNo,
     ) -> Option<OpenProposal> {
         tx.delete(Table::Open, key::proposal(no));
+        self.spaces.remove(&no);
         self.forget(no)
     }
 
@@ -120,6 +135,15 @@ impl Agenda {
     /// Begins the voting on an open proposal.
     pub(crate) fn begin_voting(&mut self, record: ProposalRecord, voting: Voting) {
         self.put(record, Some(voting));
+    }
+
+    pub(crate) fn count_active_in(&self, space: &SpaceId) -> usize {
+        let here = self.spaces.iter().filter(|(_, it)| *it == space);
+        here.filter(|(no, _)| {
+            self.get(**no)
+                .is_some_and(|it| it.record.status.is_active())
+        })
+        .count()
     }
 
     pub(crate) fn get(&self, no: ProposalNo) -> Option<&OpenProposal> {

@@ -1,0 +1,214 @@
+"""Clusters of Aegis and of etcd for benches/compare/run, and the load on them."""
+
+import json
+import pathlib
+import random
+import re
+import struct
+import subprocess
+import time
+from collections.abc import Iterable
+from contextlib import ExitStack
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+from urllib.request import urlopen
+
+from cluster import wait_for
+
+BASE = "/api/v1/consensus"
+# With a delay, a node listens for other nodes so many ports above its address, behind a relay.
+BEHIND = 1_000
+# The number of proposals, or keys, over which requests are spread.
+SPREAD = 1_000
+
+# A request's target and body, and a part of the right answer.
+Exchange = tuple[str, bytes, bytes]
+
+
+@dataclass
+class Setting:
+    stack: ExitStack
+    folder: pathlib.Path
+    generator: str
+    round_trip_ms: int
+    committee: bool
+
+
+class Load(NamedTuple):
+    exchanges: Iterable[Exchange]
+    connections: int
+    # Without a fixed rate, each connection sends its next request once it has an answer.
+    per_second: int = 0
+
+
+class Measurement(NamedTuple):
+    per_second: float
+    p50_ms: float
+    p99_ms: float
+    busiest_us: float
+    all_us: float
+    refused_per_second: float
+    refused_p50_ms: float
+    refused_p99_ms: float
+
+
+def ask(url: str, body: bytes | None = None) -> Any:
+    with urlopen(url, body, timeout=10) as answer:
+        return json.load(answer)
+
+
+class System:
+    name: str
+    protocol: str
+
+    def __init__(self, setting: Setting, port: int, nodes: int) -> None:
+        self.setting, self.folder = setting, setting.folder / str(port)
+        self.folder.mkdir()
+        self.urls = [f"http://127.0.0.1:{port + 10 * i}" for i in range(nodes)]
+        self.peers = [port + 10 * i + 1 for i in range(nodes)]
+        self.behind = BEHIND if setting.round_trip_ms else 0
+        self.commands: list[list[str]] = []
+        self.processes: list[subprocess.Popen[bytes]] = []
+        if self.behind:
+            pairs = [f"{peer}:{peer + BEHIND}" for peer in self.peers]
+            self.spawn([setting.generator, "relay", str(setting.round_trip_ms), *pairs])
+
+    def spawn(self, command: list[str]) -> "subprocess.Popen[bytes]":
+        with open(self.folder / f"{len(self.processes) + 1}.log", "ab") as log:
+            process = self.setting.stack.enter_context(subprocess.Popen(command, stdout=log, stderr=log))
+        self.setting.stack.callback(process.kill)
+        return process
+
+    def start(self, commands: Iterable[list[str]]) -> None:
+        self.commands = list(commands)
+        for command in self.commands:
+            self.processes.append(self.spawn(command))
+        wait_for(self.name, self.is_ready)
+
+    def is_ready(self) -> bool:
+        raise NotImplementedError
+
+    def leader(self) -> str:
+        raise NotImplementedError
+
+    def writes(self, count: int) -> list[Exchange]:
+        """Returns at least so many writes. The caller deletes those that it has sent."""
+        raise NotImplementedError
+
+    def spread(self, writes_each: int) -> tuple[list[Exchange], list[Exchange]]:
+        """Returns reads of SPREAD things, and writes to them."""
+        raise NotImplementedError
+
+    def cpu_us(self) -> list[float]:
+        # This is the CPU clock of another process, as `clock_getcpuclockid` computes it.
+        return [time.clock_gettime_ns(~it.pid << 3 | 2) / 1e3 for it in self.processes]
+
+    def peak_memory_mb(self) -> int:
+        statuses = (pathlib.Path(f"/proc/{it.pid}/status").read_text() for it in self.processes)
+        return max(int(it.split("VmHWM:")[1].split()[0]) >> 10 for it in statuses)
+
+    def load(self, seconds: int, *loads: Load) -> tuple[Measurement, int]:
+        """Sends all loads to the leader at once. Measures the first, and says how many exchanges it has used."""
+        commands = []
+        for number, load in enumerate(loads):
+            path = self.folder / f"load-{number}"
+            fields = (field for target, *rest in load.exchanges for field in (target.encode(), *rest))
+            path.write_bytes(b"".join(struct.pack(">I", len(field)) + field for field in fields))
+            words = [self.leader().removeprefix("http://"), path, load.connections, seconds, load.per_second]
+            commands.append([self.setting.generator, self.protocol, *map(str, words)])
+        before = self.cpu_us()
+        running = [subprocess.Popen(command, stdout=subprocess.PIPE) for command in commands]
+        outputs = [it.communicate()[0] for it in running]
+        if any(it.returncode for it in running):
+            raise SystemExit(f"the load on {self.name} has failed")
+        seen = json.loads(outputs[0])
+        done, refused = ((it["count"] / seen["seconds"], it["p50_ms"], it["p99_ms"])
+                         for it in (seen["done"], seen["refused"]))
+        cpu = [(now - then) / seen["done"]["count"] for now, then in zip(self.cpu_us(), before)]
+        return Measurement(*done, max(cpu), sum(cpu), *refused), seen["sent"]
+
+
+class Etcd(System):
+    protocol = "grpc"
+
+    def __init__(self, setting: Setting, port: int, binary: str) -> None:
+        super().__init__(setting, port, 3)
+        self.name = "etcd " + subprocess.check_output([binary, "--version"], text=True).split()[2]
+        members = ",".join(f"n{peer}=http://127.0.0.1:{peer}" for peer in self.peers)
+        self.start([
+            binary, "--name", f"n{peer}", "--data-dir", str(self.folder / str(peer)), "--logger", "zap",
+            "--listen-client-urls", url, "--advertise-client-urls", url, "--initial-cluster", members,
+            "--listen-peer-urls", f"http://127.0.0.1:{peer + self.behind}",
+            "--initial-advertise-peer-urls", f"http://127.0.0.1:{peer}",
+        ] for url, peer in zip(self.urls, self.peers))
+
+    def is_ready(self) -> bool:
+        return all(ask(f"{url}/health")["health"] == "true" for url in self.urls)
+
+    def leader(self) -> str:
+        statuses = ((url, ask(f"{url}/v3/maintenance/status", b"{}")) for url in self.urls)
+        return next(url for url, it in statuses if it["header"]["member_id"] == it["leader"])
+
+    def call(self, number: int, is_put: bool) -> Exchange:
+        """Encodes a put of 256 bytes, or a linearizable get. Each answer begins with a header in field 1."""
+        key = b"\x0a\x0fbench/%09d" % number
+        message = key + (b"\x12\x80\x02" + random.randbytes(256) if is_put else b"")
+        target = f"http://localhost/etcdserverpb.KV/{'Put' if is_put else 'Range'}"
+        return target, struct.pack(">BI", 0, len(message)) + message, b"\x0a" if is_put else key
+
+    def writes(self, count: int) -> list[Exchange]:
+        return [self.call(random.randrange(1_000_000), True) for _ in range(count)]
+
+    def spread(self, writes_each: int) -> tuple[list[Exchange], list[Exchange]]:
+        reads, writes = ([self.call(number, is_put) for number in range(SPREAD)] for is_put in (False, True))
+        self.load(2, Load(writes, 256))
+        return reads, writes * writes_each
+
+
+class Aegis(System):
+    protocol = "http"
+
+    def __init__(self, setting: Setting, port: int, binary: str, name: str) -> None:
+        super().__init__(setting, port, 4 if setting.committee else 3)
+        self.name, self.binary, self.data = name, binary, self.folder / "data"
+        self.unsent: list[Exchange] = []
+        committee = ["--committee", "--witnesses", "1"] * setting.committee
+        subprocess.check_output([binary, "init", "--dir", str(self.data), "--port", str(port), *committee])
+        configs, listen = sorted(self.data.glob("node-*/node.toml")), 'listen = "127.0.0.1:%d"'
+        for config, peer in zip(configs, self.peers):
+            config.write_text(config.read_text().replace(listen % peer, listen % (peer + self.behind)))
+        self.start([binary, "serve", "--config", str(config)] for config in configs)
+
+    def is_ready(self) -> bool:
+        return all(urlopen(f"{url}/readyz", timeout=3).status == 200 for url in self.urls)
+
+    def status(self) -> Any:
+        return ask(f"{self.urls[0]}{BASE}/status")
+
+    def leader(self) -> str:
+        wait_for("a leader", lambda: self.status()["leader"])
+        return self.urls[self.status()["leader"] - 1]
+
+    def bench(self, *words: object) -> bytes:
+        operator = self.data / "operator"
+        words += ("--endpoint", self.leader(), "--token-file", operator / "admin.token",
+                  "--registrar-key", operator / "registrar.pem")
+        run = subprocess.run([self.binary, "-o", "json", "bench", *map(str, words)], capture_output=True)
+        if run.returncode:
+            raise SystemExit(run.stderr.decode())
+        return run.stdout
+
+    def ballots(self, count: int, voters: int) -> list[Exchange]:
+        path = self.folder / "ballots"
+        self.bench("--save", path, "--ballots", count, "--agents", voters)
+        return [(f"{BASE}/votes", line, b'"vote_id"') for line in path.read_bytes().splitlines()]
+
+    def writes(self, count: int) -> list[Exchange]:
+        if len(self.unsent) < count:
+            self.unsent += self.ballots(count, 1_000)
+        return self.unsent
+
+    def spread(self, writes_each: int) -> tuple[list[Exchange], list[Exchange]]:
+        writes = self.ballots(SPREAD * writes_each, writes_each)
+        ids = {re.findall(rb'"(prop_\d+)"', body)[0] for _, body, _ in writes}
+        return [(f"{BASE}/proposals/{it.decode()}/results", b"", b'"%s"' % it) for it in ids], writes

@@ -1,0 +1,121 @@
+//! Sends a prepared request, and checks its answer.
+
+use std::net::SocketAddr;
+
+use anyhow::{Result, ensure};
+use bytes::{Buf as _, Bytes};
+use http_body_util::{BodyExt as _, Full};
+use hyper::client::conn::{http1, http2};
+use hyper::header::{CONTENT_TYPE, HOST, TE};
+use hyper::{Method, Request, StatusCode, Uri};
+use hyper_util::rt::{TokioExecutor, TokioIo};
+use tokio::net::TcpStream;
+
+pub(crate) struct PreparedExchange {
+    target: Uri,
+    body: Bytes,
+    /// A part of the right answer.
+    expected: Bytes,
+}
+
+pub(crate) enum LoadConnection {
+    Http(http1::SendRequest<Full<Bytes>>),
+    Grpc(http2::SendRequest<Full<Bytes>>),
+}
+
+/// In the file, each field of an exchange follows its length.
+pub(crate) fn read(mut file: Bytes) -> Result<Vec<PreparedExchange>> {
+    let mut all = Vec::new();
+    while !file.is_empty() {
+        let [target, body, expected] = [(); 3].map(|()| {
+            let length = file.get_u32();
+            file.split_to(length as usize)
+        });
+        all.push(PreparedExchange {
+            target: Uri::from_maybe_shared(target)?,
+            body,
+            expected,
+        });
+    }
+    Ok(all)
+}
+
+impl LoadConnection {
+    pub(crate) async fn open(address: SocketAddr, is_grpc: bool) -> Result<Self> {
+        let stream = TcpStream::connect(address).await?;
+        stream.set_nodelay(true)?;
+        // The next request reports a connection that has failed.
+        if is_grpc {
+            let (sender, connection) =
+                http2::handshake(TokioExecutor::new(), TokioIo::new(stream)).await?;
+            tokio::spawn(connection);
+            return Ok(Self::Grpc(sender));
+        }
+        let (sender, connection) = http1::handshake(TokioIo::new(stream)).await?;
+        tokio::spawn(connection);
+        Ok(Self::Http(sender))
+    }
+
+    /// Returns false if the server is too busy, and fails for any other answer than the right one.
+    pub(crate) async fn exchange(&mut self, exchange: &PreparedExchange) -> Result<bool> {
+        let PreparedExchange {
+            target,
+            body,
+            expected,
+        } = exchange;
+        let method = if body.is_empty() {
+            Method::GET
+        } else {
+            Method::POST
+        };
+        let (request, content) = (
+            Request::builder().method(method).uri(target),
+            Full::new(body.clone()),
+        );
+        let answer = match self {
+            Self::Http(sender) => {
+                let request = request
+                    .header(HOST, "localhost")
+                    .header(CONTENT_TYPE, "application/json");
+                sender.ready().await?;
+                sender.send_request(request.body(content)?).await?
+            }
+            Self::Grpc(sender) => {
+                let request = request
+                    .header(TE, "trailers")
+                    .header(CONTENT_TYPE, "application/grpc");
+                sender.send_request(request.body(content)?).await?
+            }
+        };
+        let (status, answer) = (answer.status(), answer.into_body().collect().await?);
+        if [
+            StatusCode::TOO_MANY_REQUESTS,
+            StatusCode::SERVICE_UNAVAILABLE,
+        ]
+        .contains(&status)
+        {
+            return Ok(false);
+        }
+        let is_done = match self {
+            // A repeated ballot gets 200.
+            Self::Http(_) => {
+                status
+                    == if body.is_empty() {
+                        StatusCode::OK
+                    } else {
+                        StatusCode::CREATED
+                    }
+            }
+            Self::Grpc(_) => answer
+                .trailers()
+                .and_then(|it| it.get("grpc-status"))
+                .is_some_and(|it| it == "0"),
+        };
+        let answer = answer.to_bytes();
+        ensure!(
+            is_done && answer.windows(expected.len()).any(|it| it == expected),
+            "{target}: {status}, {answer:?}"
+        );
+        Ok(true)
+    }
+}
