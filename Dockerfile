@@ -5,18 +5,18 @@ ARG SOURCE
 
 FROM rust:1.95-bookworm AS build
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends libclang-dev \
+    && apt-get install -y --no-install-recommends libclang-dev python3 \
     && rm -rf /var/lib/apt/lists/*
 COPY scripts/tool /usr/local/bin/
-RUN tool /usr/local cargo-about cargo-auditable
+RUN tool /usr/local cargo-about cargo-auditable mdbook
 WORKDIR /src
 COPY . .
 # The caches are kept between builds, so only the first one compiles RocksDB.
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/target,sharing=locked \
     CARGO_TARGET_DIR=/target cargo auditable build --release --locked --workspace --exclude aegis-sim --exclude aegis-simulation --exclude aegis-testkit \
-    && mkdir /out && cp LICENSE /out && strip -o /out/aegis /target/release/aegis \
-    && cargo about generate --locked --fail --config config/packages/about.toml config/packages/about.hbs >/out/THIRD-PARTY-LICENSES
+    && scripts/manual /out/doc && strip -o /out/aegis /target/release/aegis \
+    && cargo about generate --locked --fail --config config/packages/about.toml config/packages/about.hbs >/out/doc/THIRD-PARTY-LICENSES
 
 FROM scratch AS packed
 COPY . /out
@@ -32,7 +32,7 @@ RUN apt-get update \
 RUN useradd --uid 10001 --user-group --home-dir /var/lib/aegis --no-create-home --shell /usr/sbin/nologin aegis \
     && install -d -o aegis -g 0 -m 770 /var/lib/aegis
 COPY --from=program /out/aegis /usr/local/bin/aegis
-COPY --from=program /out/LICENSE /out/THIRD-PARTY-LICENSES /usr/share/doc/aegis/
+COPY --from=program /out/doc /usr/share/doc/aegis
 ARG VERSION
 ARG REVISION
 LABEL org.opencontainers.image.title=Aegis org.opencontainers.image.licenses=Apache-2.0 \

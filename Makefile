@@ -21,7 +21,8 @@ AS_CLIPPY := RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-drive
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
-PYTHON := benches/*.py benches/{compare,front}/run tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
+PYTHON_SCRIPTS := scripts/manual benches/compare/run benches/front/run
+PYTHON := benches/*.py tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*/*.sh) tests/data/released/make tests/{containers,kubernetes}/{up,run}
 # These scripts are older than the use of shellcheck, and do not pass it. Do not add to the list.
@@ -55,11 +56,11 @@ clean-data: ## Remove ./data, so that `make run` starts over
 
 ##@ Test
 .PHONY: test-all
-test-all: test-deps ## Run all tests, also those that need root or a browser
+test-all: test-deps mdbook ## Run all tests, also those that need root or a browser
 	@tests/run.py all --crate="$(CRATE)" --names="$(T)"
 
 .PHONY: test-rest
-test-rest: test-deps ## Run the tests that `make test` leaves out
+test-rest: test-deps mdbook ## Run the tests that `make test` leaves out
 	@tests/run.py rest
 
 .PHONY: test-levels
@@ -134,12 +135,12 @@ check: deps ## Check the formatting, and run clippy
 .PHONY: lint-scripts
 lint-scripts: ## Lint Python, JavaScript and shell scripts, and check their types
 	@scripts/deps flake8 mypy shellcheck python3-cryptography node_modules
-	flake8 --max-line-length 115 $(PYTHON) examples/frameworks tests/frameworks
-	/usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON)
+	flake8 --max-line-length 115 $(PYTHON) $(PYTHON_SCRIPTS) examples/frameworks tests/frameworks
+	for script in $(PYTHON_SCRIPTS); do /usr/bin/mypy --strict --no-warn-return-any --ignore-missing-imports $(PYTHON) $$script; done
 	tests/clients/node_modules/.bin/eslint --config tests/clients/eslint.config.mjs $(JAVASCRIPT)
 	tests/clients/node_modules/.bin/tsc --project clients/js --noEmit
 	tests/clients/node_modules/.bin/tsc --project src/extensions/web
-	shellcheck $(filter-out $(UNCHECKED_SCRIPTS),$(SCRIPTS))
+	shellcheck $(filter-out $(UNCHECKED_SCRIPTS) $(PYTHON_SCRIPTS),$(SCRIPTS))
 
 .PHONY: chart-check
 chart-check: ## Lint the Helm chart, and check what it renders

@@ -38,6 +38,17 @@ packages: deb image ## Pack BINARY, by default that of `make dist`, in all ways
 	    --output "spdx-json=$(DIST)/$(NAME).spdx.json" "file:$(if $(findstring .dep-v0,$(shell readelf --sections "$(BINARY)")),$(BINARY),Cargo.lock)"
 	cd "$(DIST)" && sha256sum aegis*$(VERSION)* THIRD-PARTY-LICENSES >SHA256SUMS
 
+.PHONY: site
+site: mdbook ## Build the manual as a site with a search
+	rm -rf "$(CARGO_TARGET_DIR)/site"
+	scripts/manual "$(CARGO_TARGET_DIR)/site"
+	@echo "Open file://$(CARGO_TARGET_DIR)/site/manual/index.html"
+
+.PHONY: mdbook
+mdbook:
+	@scripts/deps python3
+	@scripts/tool "$(TOOLS)" mdbook
+
 .PHONY: engine
 engine:
 	@command -v $(ENGINE) >/dev/null || { echo 'The image needs Podman or Docker. `make dist-binary deb` builds the archive and the package without.' >&2; exit 1; }
@@ -52,7 +63,7 @@ $(NOTICES): Cargo.lock config/packages/about.toml config/packages/about.hbs
 	cargo about generate --frozen --fail --config config/packages/about.toml --output-file "$@" config/packages/about.hbs
 
 .PHONY: archive
-archive: binary $(NOTICES)
+archive: binary mdbook $(NOTICES)
 	scripts/dist "$(BINARY)" "$(DIST)" "$(NOTICES)"
 
 .PHONY: deb
@@ -67,10 +78,11 @@ deb: archive
 	mv "$(STAGE)"/*.deb "$(DIST)"
 
 .PHONY: image
-image: engine binary $(NOTICES) ## Pack BINARY only as the image `aegis`, with Podman or Docker
+image: engine binary mdbook $(NOTICES) ## Pack BINARY only as the image `aegis`, with Podman or Docker
 	rm -rf "$(STAGE)" && mkdir -p "$(STAGE)" "$(DIST)"
 	strip -o "$(STAGE)/aegis" "$(BINARY)"
-	cp LICENSE "$(NOTICES)" "$(STAGE)"
+	scripts/manual "$(STAGE)/doc"
+	cp "$(NOTICES)" "$(STAGE)/doc"
 	chmod -R a+rX "$(STAGE)"
 	@# Podman's own format has no health check, and its own prefix for names would hide the image from `docker run aegis`.
 	BUILDAH_FORMAT=docker $(ENGINE) build --file Dockerfile --tag docker.io/library/aegis --build-arg SOURCE=packed \

@@ -8,16 +8,18 @@ use crate::support::cluster::bin;
 use crate::support::files::project;
 
 /// The pages in the order in which their commands run. Each page continues with the cluster that the last one has left.
-const PAGES: [&str; 13] = [
-    "operations.md",
+const PAGES: [&str; 15] = [
     "operations/setup.md",
     "operations/health.md",
-    "operations/signed-commands.md",
+    "governance.md#Signed commands",
+    "voting-rules.md#Reports of oracles",
     "operations/nodes.md",
     "operations/committee.md",
     "operations/node-certificates.md",
     "operations/upgrade.md",
     "operations/backups.md",
+    "operations/restores.md",
+    "operations/audit-log.md",
     "operations/problems.md",
     "joining.md",
     "access.md",

@@ -315,7 +315,7 @@ follow_the_plain_case() {
     use_a_plain_cluster "$1" 2>&1 | tee shown
     grep -iE "(^|[^a-z0-9])($others)($|[^a-z0-9])" shown \
         "$project"/docs/{operations,http,monitoring}.md "$project"/docs/operations/{setup,limits,health,https,encryption}.md \
-        "$project"/docs/operations/{signed-commands,backups,nodes,committee,node-certificates,upgrade,problems}.md \
+        "$project"/docs/operations/{backups,restores,audit-log,nodes,committee,node-certificates,upgrade,problems}.md \
         "$project"/docs/operations/{logs,services}.md "$project"/docs/reference/metrics.md \
         "$project"/config/{aegis.example.toml,prometheus/{prometheus,alerts}.yml,systemd/aegis{,-backup}.service} >&2 ||
         status=$?
@@ -428,8 +428,15 @@ found_the_first() {
     until_true 'the other cluster is back' members 4
 }
 
-mapfile -t commands < <(awk '/^```/ { fenced = !fenced }
-    !fenced && /^    (aegis|export) / { print substr($0, 5) }' "${pages[@]}")
+# PAGE#HEADING stands for one section.
+print_pages() {
+    for page in "${pages[@]}"; do
+        if [[ $page == *#* ]]; then sed -n "/^#* ${page#*#}$/,/^#/p" "${page%#*}"; else cat "$page"; fi
+    done
+}
+
+mapfile -t commands < <(print_pages | awk '/^```/ { fenced = !fenced }
+    !fenced && /^    (aegis|export) / { print substr($0, 5) }')
 [ "${#commands[@]}" -gt 40 ] || fail "the manual has ${#commands[@]} commands"
 for command in "${commands[@]}"; do follow "$command"; done
 echo "followed ${#commands[@]} commands"

@@ -221,6 +221,20 @@ fn every_page_is_linked_from_an_index_above_it() {
     assert!(unlisted.is_empty(), "nothing lists {unlisted:?}");
 }
 
+#[test]
+fn the_plain_case_has_at_most_5000_words() {
+    let contents = read("docs/README.md");
+    let pages = links(contents.split("\n## ").nth(1).unwrap());
+    let words = pages
+        .iter()
+        .map(|page| read(&format!("docs/{page}")).split_whitespace().count());
+    let words: usize = words.sum();
+    assert!(
+        pages.contains(&"http.md") && words <= 5_000,
+        "{words} in {pages:?}"
+    );
+}
+
 /// A link whose text is the name of an item, such as `Ledger::apply`, must lead to the file that defines the item.
 #[test]
 fn the_tour_of_the_code_links_to_definitions() {

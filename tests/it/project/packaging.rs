@@ -21,6 +21,8 @@ fn the_tarball_has_the_configuration_and_the_files_that_it_links_to() {
         sha256sum --check ./*.sha256
         tar --extract --strip-components 1 --file ./*.tar.gz
         sha256sum --check --quiet SHA256SUMS
+        ls manual/searchindex*.js
+        grep 'id="aegisnoleader"' manual/docs/monitoring.html
         diff --recursive config/helm "$0"
         ./aegis --version"#;
     let mut shell = Command::new("bash");
