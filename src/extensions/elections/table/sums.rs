@@ -12,7 +12,7 @@ use crate::fault::FileFault;
 use crate::{CellContent, ReadFlag};
 
 /// The most rows of sums that are detected. Each takes another pass over the table.
-const SUMS_MAX: usize = 4;
+pub(super) const SUMS_MAX: usize = 4;
 
 /// What a row that looks like sums is taken for.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -22,18 +22,19 @@ enum SumGuess {
     LikelyBallot,
 }
 
-/// Tests the last and the first row. Returns whether one of them is left out from now on.
-pub(super) fn leave_out(table: &mut ElectionTable<'_>, last: &SheetRow) -> bool {
+/// Tests the first row and the last ones, since notes can follow the sums. Returns whether one of them is left out from now on.
+pub(super) fn leave_out(table: &mut ElectionTable<'_>, last: &[SheetRow]) -> bool {
     if !table.options.sums.is_empty() || table.source.sums.len() == SUMS_MAX {
         return false;
     }
-    let at_end = guess(table, last).map(|guess| (last.line(), guess));
-    let at_start = table
-        .sample
-        .first()
-        .and_then(|row| Some((row.line(), guess(table, row)?)));
-    let Some((line, guess)) =
-        at_end.or(at_start.filter(|(_, guess)| *guess != SumGuess::LikelyBallot))
+    let end = last.iter().map(SheetRow::line).max();
+    let guesses = last
+        .iter()
+        .chain(table.sample.first())
+        .filter_map(|row| Some((row.line(), guess(table, row)?)));
+    let Some((line, guess)) = guesses
+        .filter(|(line, guess)| Some(*line) == end || *guess != SumGuess::LikelyBallot)
+        .max_by_key(|(line, _)| *line)
     else {
         return false;
     };
@@ -88,6 +89,11 @@ fn guess(table: &ElectionTable<'_>, row: &SheetRow) -> Option<SumGuess> {
     {
         return None;
     }
+    let is_only_ratio =
+        |(column, cell): &(&Column, &str)| is_ratio(cell) && column.count(is_ratio) == 1;
+    if table.rows > 2 && cells.len() > 1 && cells.iter().all(is_only_ratio) {
+        return Some(SumGuess::LikelySums);
+    }
     let adds_up = table.rows > 2
         && !cells
             .iter()
@@ -133,6 +139,11 @@ fn guess(table: &ElectionTable<'_>, row: &SheetRow) -> Option<SumGuess> {
     } else {
         Some(SumGuess::Sums)
     }
+}
+
+/// Whether a cell is like `40%` or `2:0:1`.
+fn is_ratio(cell: &str) -> bool {
+    cell.starts_with(|it: char| it.is_ascii_digit()) && cell.contains(['%', ':'])
 }
 
 /// Whether a cell is the sum of the other numbers in its column, the number of its other ticks, and that of its answers.

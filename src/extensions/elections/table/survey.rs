@@ -67,10 +67,11 @@ impl<'t> ElectionTable<'t> {
         let (head, headings) = (source.head.first_line(), &source.head.headings);
         let mut columns = Vec::new();
         widen(&mut columns, headings, headings.len()).map_err(|fault| fault.at(head))?;
-        let (mut rows, mut stride, mut sample, mut last) =
-            (0_u64, 1, Vec::new(), SheetRow::default());
+        let (mut rows, mut stride, mut sample) = (0_u64, 1, Vec::new());
+        let mut last = <[SheetRow; sums::SUMS_MAX]>::default();
         let skipped = source.each(|row| {
-            last.copy_from(row);
+            last.rotate_left(1);
+            last[0].copy_from(row);
             if let Some(last) = (headings.len()..row.width()).rfind(|at| !row.cell(*at).is_empty())
             {
                 if !is_workbook {

@@ -111,11 +111,21 @@ pub(super) fn find(table: &ElectionTable<'_>, taken: &BTreeSet<usize>) -> Vec<Ta
         let has_ranks = plain
             .iter()
             .any(|column| column.numbers > column.texts && !has_ticks(column));
+        let signs = plain.iter().filter(|it| has_signs(it)).map(|it| it.at);
+        let between = signs.clone().min().unwrap_or(0)..signs.max().unwrap_or(0);
         plain.retain(|column| match has_marks(column) {
             true => {
                 takes_words
                     || !has_words(column)
                     || column.answers().all(|cell| cell == column.name())
+            }
+            // A short text between two columns of ticks can be an unknown tick.
+            false
+                if between.contains(&column.at)
+                    && column.numbers == 0
+                    && column.answers().all(|it| it.len() <= 4) =>
+            {
+                true
             }
             false => has_ticks(column) && (column.numbers == 0 || !has_ranks),
         });

@@ -234,6 +234,31 @@ fn a_household_counts_also_beside_a_member_who_has_voted_twice() {
 }
 
 #[test]
+fn sums_are_no_ballot_whatever_follows_them() {
+    let table = "Name,Ann,Ben\nD,1,\nE,,1\nF,1,\nG,,1\nH,,1\n";
+    for end in [
+        "Count,2,3\nCounted by Ida,,",
+        "Votes,2,3\nShare,40%,60%",
+        "Count,2:0:3,3:0:2",
+    ] {
+        let read = ballots(&format!("{table}{end}\n"));
+        assert!(
+            read.contains("2 Ann") && read.contains("3 Ben") && !read.contains('>'),
+            "{end}: {read}"
+        );
+    }
+}
+
+#[test]
+fn a_candidate_with_only_unknown_ticks_is_not_dropped() {
+    let read = parse(
+        "Name,Ann,Ben,Cy\nD,x,v,\nE,,v,x\n".into(),
+        &ReadOptions::default(),
+    );
+    assert!(read.is_err_and(|refusal| refusal.to_string().contains("not a tick")));
+}
+
+#[test]
 fn voters_may_repeat_a_name_under_headings_that_say_choice() {
     assert_eq!(
         ballots("1st choice,2nd choice\nAnn,Ann\nAnn,Ann\nBen,Ann\n"),
