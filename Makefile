@@ -172,7 +172,7 @@ bench-detection: deps ## Measure how well dishonest voters are found among those
 
 .PHONY: bench-committee
 bench-committee: release ## Measure certified decisions with four local nodes
-	@benches/committee/run --binary "$(RELEASE)"
+	@benches/compare/run decisions --committee --etcd "" --binary "$(RELEASE)"
 
 .PHONY: simulate
 simulate: deps ## Run a whole cluster in virtual time with the faults of SEED (default 1), and print the trace

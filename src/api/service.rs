@@ -14,6 +14,7 @@ pub(crate) mod forwarded;
 mod keys;
 mod members;
 mod orders;
+mod overload;
 mod proposals;
 mod rate_limit;
 mod rates;
@@ -94,6 +95,7 @@ pub(crate) struct Service {
     analysis_queue: FairQueue,
     /// Limits the writes that wait for their answers.
     writes: LimitedResource,
+    overload: overload::OverloadGuard,
     pub(crate) rates: Rates,
     pub(crate) draft_reads: FairQueue,
     ballot_groups: Arc<BallotGroups>,
@@ -139,6 +141,7 @@ impl Service {
             read_queue: per_core(SCANS_PER_CORE),
             analysis_queue: FairQueue::new(cores.div_ceil(2), 1),
             writes: LimitedResource::per_holder(settings.writes_max),
+            overload: overload::OverloadGuard::new(),
             rates: Rates::new(settings.rates),
             draft_reads: FairQueue::new(DRAFT_READS.0, DRAFT_READS.1),
             result_cache: result_cache::ResultCache::default(),
@@ -167,14 +170,16 @@ impl Service {
     }
 
     /// Counts a write that is in progress towards the caller's limit.
-    pub(crate) fn take_write_share(&self, identity: &CallerIdentity) -> Result<Share, Problem> {
-        self.writes.take_one(identity.holders()).ok_or_else(|| {
-            PROPOSALS_FAILED.with([("reason", "busy")]).increment(1);
-            Problem::busy(
-                "too many of your writes are in progress; send this one again after a pause",
-                WRITE_RETRY,
-            )
-        })
+    fn take_write_share(&self, identity: &CallerIdentity) -> Result<Share, Problem> {
+        self.writes
+            .take_one(identity.holders())
+            .ok_or_else(too_many_writes)
+    }
+
+    pub(crate) fn admit_ballot(&self, identity: &CallerIdentity) -> Result<Share, Problem> {
+        self.overload
+            .admit(identity.holders())
+            .map_err(|_| too_many_writes())
     }
 
     /// Writes an entry to the log and returns its receipt. `statement` is the signed one that authorises it, if there is one.
@@ -297,6 +302,14 @@ impl Service {
     ) -> Result<T, Problem> {
         run(self.analysis_queue.wait(caller).await, view, read).await
     }
+}
+
+fn too_many_writes() -> Problem {
+    PROPOSALS_FAILED.with([("reason", "busy")]).increment(1);
+    Problem::busy(
+        "too many of your writes are in progress; send this one again after a pause",
+        WRITE_RETRY,
+    )
 }
 
 /// The time of this node's clock.

@@ -639,8 +639,7 @@ impl EpochSession {
         }
     }
 
-    /// Handles a decision of the committee, whose certificate must now get into the ledger. The primary of the
-    /// certificate's view submits it. The other seats follow one after another if the ledger still lacks it.
+    /// Handles a decision of the committee, whose certificate must now get into the ledger.
     fn decided(
         &mut self,
         certificate: Arc<Certificate>,

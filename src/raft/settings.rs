@@ -130,6 +130,8 @@ impl RaftSettings {
         let config = Config {
             cluster_name: "aegis".to_owned(),
             heartbeat_interval: millis(self.heartbeat_interval),
+            // A read waits behind a heartbeat that is under way, so a follower that has just answered gets none.
+            heartbeat_min_interval: Some(millis(self.heartbeat_interval * 9 / 10)),
             election_timeout_min: millis(self.election_timeout_min),
             election_timeout_max: lease_ms,
             install_snapshot_timeout: millis(self.snapshot_timeout),

@@ -70,8 +70,7 @@ const VOTES_MAX: usize = 1_000;
     ),
 )]
 pub(crate) async fn cast(call: &Call) -> HandlerResult {
-    // An overloaded node must not spend a signature check on a ballot that it then refuses.
-    drop(call.service().take_write_share(&call.identity)?);
+    let _share = call.service().admit_ballot(&call.identity)?;
     let request: VoteRequest<'_> = call.json()?;
     let ballot = check(request, call.backend().genesis().cluster_id())?;
     let is_terse = is_terse(&ballot);

@@ -168,6 +168,11 @@ async fn costs(other_spaces: u32) -> BTreeMap<String, u64> {
             format!("vote {member}"),
             rows_read(world, board.vote(member, &open)).await,
         );
+        let path = format!("/proposals/{open}/results");
+        costs.insert(
+            format!("uncached result {member}"),
+            rows_read(world, board.read(&path)).await,
+        );
     }
     world
         .admin("/spaces", &json!({"space": "empty", "public": false}))
@@ -215,4 +220,26 @@ async fn a_replay_of_events_skips_those_of_other_spaces() {
     };
     let rows = rows_read(world, replay).await;
     assert!(rows < 100, "{rows}");
+}
+
+#[tokio::test]
+async fn a_cached_result_serves_only_the_same_rights_and_the_same_ballots() {
+    let board = BoardClient::new().await;
+    let (world, proposal) = (&board.world, board.propose().await);
+    let (path, outsider) = (
+        format!("/proposals/{proposal}/results"),
+        world.token("a1").await,
+    );
+    let mut earlier = Vec::new();
+    for member in 0..3 {
+        board.vote(member, &proposal).await.ok(201);
+        let built = rows_read(world, board.read(&path)).await;
+        assert!(rows_read(world, board.read(&path)).await < built);
+        for request in [world.get(&path), world.get(&path).token(&outsider)] {
+            assert_eq!(request.send().await.status, 404);
+        }
+        let result = board.read(&path).await;
+        assert!(!earlier.contains(&result), "{result}");
+        earlier.push(result);
+    }
 }

@@ -256,6 +256,10 @@ pub struct CountedTables {
 }
 
 impl Archive for CountedTables {
+    fn version(&self, group: RowGroup) -> Option<RowVersion> {
+        self.tables.version(group)
+    }
+
     fn get(&self, table: Table, key: &[u8]) -> Result<Option<Vec<u8>>, ArchiveError> {
         self.reads.fetch_add(1, Ordering::SeqCst);
         self.tables.get(table, key)
