@@ -329,9 +329,9 @@ proptest! {
             let cells = voter.values().map(|rank| if *rank == 0 { String::new() } else { rank.to_string() });
             write!(text, "\n{}", cells.collect::<Vec<_>>().join(",")).unwrap();
         }
-        // Random ranks can look like the numbers of a column that is no candidate.
+        // Random ranks can look like the numbers of a column that is no candidate, and a row can be the sum of the others.
         let candidates = names.iter().map(|name| (*name).clone()).collect();
-        let options = ReadOptions { candidates, cells: Some(CellContent::Ranks), ..ReadOptions::default() };
+        let options = ReadOptions { candidates, cells: Some(CellContent::Ranks), sums: vec![0], ..ReadOptions::default() };
         let election = aegis_elections::parse(text.clone().into(), &options, &|_| None).unwrap();
 
         let rounds = counted(&election, "--method ranked-choice")["rounds"].clone();

@@ -136,8 +136,16 @@ fn guess(table: &ElectionTable<'_>, row: &SheetRow) -> Option<SumGuess> {
         None
     } else if cells.len() < 2 || has_gaps || is_proper(numbers) || (has_scores && highest <= 10) {
         Some(SumGuess::LikelyBallot)
-    } else {
+    } else if cells
+        .iter()
+        .all(|(column, _)| column.count(|it| tick(column, it).is_none()) <= 1)
+    {
         Some(SumGuess::Sums)
+    } else if label.is_empty() && highest <= 10 {
+        // Among a few ranks or scores, a ballot can add up by chance.
+        Some(SumGuess::LikelyBallot)
+    } else {
+        Some(SumGuess::LikelySums)
     }
 }
 

@@ -250,6 +250,14 @@ fn sums_are_no_ballot_whatever_follows_them() {
 }
 
 #[test]
+fn a_ballot_that_adds_up_by_chance_is_not_dropped_if_it_matters() {
+    assert!(ballots("Ann,Ben\n1,\n1,1\n1,\n1,1\n4,2\n2,\n").contains("1 Ben>Ann"));
+    let close = "Name,Ann,Ben,Cy\nD,1,2,3\nE,3,1,2\nF,4,3,5\n";
+    let read = parse(close.into(), &ReadOptions::default());
+    assert!(read.is_err_and(|refusal| refusal.to_string().contains("--sums")));
+}
+
+#[test]
 fn a_candidate_with_only_unknown_ticks_is_not_dropped() {
     let read = parse(
         "Name,Ann,Ben,Cy\nD,x,v,\nE,,v,x\n".into(),
