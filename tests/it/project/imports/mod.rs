@@ -21,7 +21,7 @@ use self::modules::{CrateModules, Import};
 use super::architecture::{Member, members};
 use crate::support::files::project;
 
-/// Returns the imports of the library whose `lib.rs` is in `folder`.
+/// Returns the imports of the crate in `folder`.
 fn imports(folder: &str) -> Vec<Import> {
     let folder = project(folder);
     CrateModules::read(&|file| fs::read_to_string(folder.join(file)).ok()).imports()

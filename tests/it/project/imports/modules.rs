@@ -72,7 +72,7 @@ impl CrateModules {
     fn read_file(&mut self, module: &[String], read_file: ReadFile<'_>) {
         let stem = module.join("/");
         let text = match module {
-            [] => read_file("lib.rs"),
+            [] => read_file("lib.rs").or_else(|| read_file("main.rs")),
             _ => read_file(&format!("{stem}.rs")).or_else(|| read_file(&format!("{stem}/mod.rs"))),
         };
         let text = text.unwrap_or_else(|| panic!("the module `{stem}` has no file"));
