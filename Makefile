@@ -21,7 +21,7 @@ AS_CLIPPY := RUSTC_WORKSPACE_WRAPPER="$$(rustc --print sysroot)/bin/clippy-drive
 AEGIS := $(CARGO_TARGET_DIR)/debug/aegis
 RELEASE := $(CARGO_TARGET_DIR)/release/aegis
 SHIPPED := $(CARGO_TARGET_DIR)/dist/release/aegis
-PYTHON_SCRIPTS := scripts/manual benches/compare/run benches/front/run
+PYTHON_SCRIPTS := scripts/manual benches/compare/run
 PYTHON := benches/*.py tests/*.py tests/it/*/*.py tests/clients/*.py tests/kubernetes/*.py examples/*.py clients/python/*/*.py
 JAVASCRIPT := clients/js/*.js src/extensions/web/scripts tests/clients examples
 SCRIPTS := $(wildcard .ci/* scripts/* examples/*.sh tests/it/*/*.sh) tests/data/released/make tests/{containers,kubernetes}/{up,run}

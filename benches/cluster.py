@@ -55,21 +55,6 @@ class Cluster:
         ready = all(urlopen(f"{url}/readyz", timeout=3).status == 200 for url in self.urls)
         return ready and len(members) == len(self.urls)
 
-    def bench(self, *words: object, secure: bool = False) -> Any:
-        """Runs `aegis bench` and returns its measurements. `secure` uses TLS."""
-        operator = self.data / "operator"
-        pids = ",".join(str(process.pid) for process in self.processes)
-        urls = [url.replace("http:", "https:") if secure else url for url in self.urls]
-        run = subprocess.run(
-            [self.binary, "-o", "json", "bench", *map(str, words), "--pids", pids,
-             "--registrar-key", str(operator / "registrar.pem")],
-            env={**os.environ, "AEGIS_ENDPOINT": ",".join(urls),
-                 "AEGIS_TOKEN_FILE": str(operator / "admin.token")},
-            capture_output=True, text=True)
-        if run.returncode:
-            sys.exit(f"aegis bench {' '.join(map(str, words))}: {run.stderr}")
-        return json.loads(run.stdout)
-
     def computed(self) -> float:
         """The CPU time that all nodes have used so far, in seconds."""
         ticks = 0

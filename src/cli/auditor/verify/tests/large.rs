@@ -1,7 +1,5 @@
 //! Bundles that are verified in many batches.
 
-use std::fs::File;
-use std::io::{BufWriter, Write as _};
 use std::sync::Arc;
 use std::thread::available_parallelism;
 
@@ -124,14 +122,4 @@ fn the_first_faulty_ballot_is_reported() {
         assert!(out.ends_with("FAIL ballots\n"), "{out}");
         assert!(err.contains(expected), "{expected}: {err}");
     }
-}
-
-/// Writes the bundle that `benches/RESULTS.md` measures.
-#[test]
-#[ignore = "writes a file of 2 KB for each voter"]
-fn a_large_bundle_is_written() {
-    let [file, voters] = ["AEGIS_BUNDLE", "AEGIS_VOTERS"].map(|name| std::env::var(name).unwrap());
-    let mut file = BufWriter::new(File::create(file).unwrap());
-    serde_json::to_writer(&mut file, &large(voters.parse().unwrap())).unwrap();
-    file.flush().unwrap();
 }
