@@ -129,7 +129,10 @@ impl ReadOptions {
             ReadFlag::Ignore(column) => add(&mut all.ignored, column),
             ReadFlag::Cells(cells) => all.cells.replace(cells).is_none(),
             ReadFlag::Headings(line) => all.headings.replace(line).is_none(),
-            ReadFlag::Sums(line) => add(&mut all.sums, line),
+            ReadFlag::Sums(line) => {
+                all.sums.push(line);
+                self.sums.is_empty()
+            }
             ReadFlag::Transpose(is) => all.transposes.replace(is).is_none(),
             ReadFlag::Repeated(which) => all.repeated_voters.replace(which).is_none(),
             ReadFlag::Replace(from, to) => add(&mut all.replacements, (from, to)),

@@ -247,9 +247,10 @@ impl Column {
         }
     }
 
-    pub(super) fn examine_cell(&mut self, text: &str, line: u64) {
+    /// Returns the cell's number.
+    pub(super) fn examine_cell(&mut self, text: &str, line: u64) -> Option<f64> {
         if text.is_empty() {
-            return;
+            return None;
         }
         let kind = match self.kinds.get_mut(text) {
             Some((kind, count)) => {
@@ -259,13 +260,13 @@ impl Column {
             None => self.examine_new_cell(text),
         };
         if kind == CellKind::Unranked {
-            return;
+            return None;
         }
-        let found = kind.whole();
+        let (found, number) = (kind.whole(), kind.number(text));
         if kind == CellKind::Address || self.identities.kind.is_some() {
             self.identities.add(text, line);
         }
-        self.sum += kind.number(text).unwrap_or(0.0);
+        self.sum += number.unwrap_or(0.0);
         let cell = || Cell {
             line,
             text: quoted(text),
@@ -294,6 +295,7 @@ impl Column {
                 self.odd.get_or_insert_with(cell);
             }
         }
+        number
     }
 
     fn examine_new_cell(&mut self, text: &str) -> CellKind {

@@ -32,6 +32,7 @@ mod scores;
 mod selection;
 mod snapshot;
 mod spellings;
+mod subtotals;
 mod sums;
 mod survey;
 mod ticks;

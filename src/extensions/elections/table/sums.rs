@@ -6,12 +6,13 @@ use super::column::{Column, is_time};
 use super::doubts::ReadingDoubt;
 use super::heading::is_proper;
 use super::identity::is_address;
+use super::subtotals::{Subtotal, is_near};
 use super::survey::ElectionTable;
 use super::ticks::tick;
 use crate::fault::FileFault;
 use crate::{CellContent, ReadFlag};
 
-/// The most rows of sums that are detected. Each takes another pass over the table.
+/// The search ends after so many rows of sums, since each can take another pass over the table.
 pub(super) const SUMS_MAX: usize = 4;
 
 /// What a row that looks like sums is taken for.
@@ -22,44 +23,54 @@ enum SumGuess {
     LikelyBallot,
 }
 
-/// Tests the first row and the last ones, since notes can follow the sums. Returns whether one of them is left out from now on.
-pub(super) fn leave_out(table: &mut ElectionTable<'_>, last: &[SheetRow]) -> bool {
-    if !table.options.sums.is_empty() || table.source.sums.len() == SUMS_MAX {
+/// Returns whether more rows are left out from now on.
+pub(super) fn leave_out(
+    table: &mut ElectionTable<'_>,
+    last: &[SheetRow],
+    subtotals: &[Subtotal],
+) -> bool {
+    if !table.options.sums.is_empty() || table.source.sums.len() >= SUMS_MAX {
         return false;
     }
-    let end = last.iter().map(SheetRow::line).max();
-    let guesses = last
-        .iter()
-        .chain(table.sample.first())
-        .filter_map(|row| Some((row.line(), guess(table, row)?)));
-    let Some((line, guess)) = guesses
-        .filter(|(line, guess)| Some(*line) == end || *guess != SumGuess::LikelyBallot)
-        .max_by_key(|(line, _)| *line)
-    else {
-        return false;
+    let lines = Vec::from_iter(subtotals.iter().map(|it| it.line));
+    let (lines, guess) = match at_the_edges(table, last) {
+        Some((line, guess)) if lines.iter().all(|it| *it == line) => (vec![line], guess),
+        // Percentages below the sums go first.
+        Some((line, guess @ SumGuess::LikelySums)) if !lines.contains(&line) => (vec![line], guess),
+        _ if lines.is_empty() => return false,
+        _ if subtotals.iter().all(|it| it.is_labelled) => (lines, SumGuess::Sums),
+        _ => (lines, SumGuess::LikelyBallot),
     };
     let source = &mut table.source;
-    let flags = |more| {
-        Vec::from_iter(
-            source
-                .sums
-                .iter()
-                .copied()
-                .chain([more])
-                .map(ReadFlag::Sums),
-        )
-    };
+    let flags =
+        |more: &[u64]| Vec::from_iter(source.sums.iter().chain(more).copied().map(ReadFlag::Sums));
     if guess != SumGuess::Sums {
         source.doubts.push(ReadingDoubt {
             other: flags(if guess == SumGuess::LikelySums {
-                0
+                &[0]
             } else {
-                line
+                &lines
             }),
-            refusal: FileFault::UnclearSums.or(flags(line)).or(flags(0)).at(line),
+            refusal: FileFault::UnclearSums
+                .or(flags(&lines))
+                .or(flags(&[0]))
+                .at(lines[0]),
         });
     }
-    guess != SumGuess::LikelyBallot && source.sums.insert(line)
+    if guess != SumGuess::LikelyBallot {
+        source.sums.extend(lines);
+    }
+    guess != SumGuess::LikelyBallot
+}
+
+/// Tests the first row and the last ones, since notes can follow the sums.
+fn at_the_edges(table: &ElectionTable<'_>, last: &[SheetRow]) -> Option<(u64, SumGuess)> {
+    let end = last.iter().map(SheetRow::line).max();
+    last.iter()
+        .chain(table.sample.first())
+        .filter_map(|row| Some((row.line(), guess(table, row)?)))
+        .filter(|(line, guess)| Some(*line) == end || *guess != SumGuess::LikelyBallot)
+        .max_by_key(|(line, _)| *line)
 }
 
 /// Sums are numbers, after at most one label that no other row has.
@@ -163,5 +174,5 @@ fn adds_up(column: &Column, cell: &str) -> [bool; 3] {
         .count(|it| tick(column, it) == Some(true))
         .saturating_sub(u32::from(tick(column, cell) == Some(true)));
     let answers = column.count(|_| true) - 1;
-    [column.sum - number, ticks.into(), answers.into()].map(|sum| (sum - number).abs() < 0.005)
+    [column.sum - number, ticks.into(), answers.into()].map(|sum| is_near(sum, number))
 }

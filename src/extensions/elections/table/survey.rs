@@ -6,6 +6,7 @@ use hashbrown::HashMap;
 use super::column::{Column, ColumnRole, numbered};
 use super::form::{FormHeading, FormProgram};
 use super::rows::{SkippedRows, TableRows};
+use super::subtotals::SubtotalSearch;
 use super::{lists, sums};
 use crate::ReadOptions;
 use crate::fault::{FileFault, UncountableFile, listed, quoted};
@@ -69,6 +70,7 @@ impl<'t> ElectionTable<'t> {
         widen(&mut columns, headings, headings.len()).map_err(|fault| fault.at(head))?;
         let (mut rows, mut stride, mut sample) = (0_u64, 1, Vec::new());
         let mut last = <[SheetRow; sums::SUMS_MAX]>::default();
+        let (mut subtotals, mut numbers) = (SubtotalSearch::default(), Vec::new());
         let skipped = source.each(|row| {
             last.rotate_left(1);
             last[0].copy_from(row);
@@ -82,9 +84,13 @@ impl<'t> ElectionTable<'t> {
                 }
                 widen(&mut columns, headings, last + 1)?;
             }
+            numbers.clear();
             for (column, cell) in columns.iter_mut().zip(row.cells()) {
-                column.examine_cell(cell, row.line());
+                if let Some(number) = column.examine_cell(cell, row.line()) {
+                    numbers.push((column.at, number));
+                }
             }
+            subtotals.add(row, &numbers);
             if rows.is_multiple_of(stride) {
                 // A clone would keep the memory of the longest row before it.
                 sample.push(row.shortened(columns.len()));
@@ -106,7 +112,7 @@ impl<'t> ElectionTable<'t> {
             skipped,
             sample,
         };
-        match sums::leave_out(&mut table, &last) {
+        match sums::leave_out(&mut table, &last, &subtotals.finish()) {
             true => Self::examine(table.source, is_workbook, options),
             false => Ok(table),
         }

@@ -250,6 +250,36 @@ fn sums_are_no_ballot_whatever_follows_them() {
 }
 
 #[test]
+fn sums_between_the_ballots_give_the_loser_no_vote() {
+    for (middle, end, is_clear) in [
+        ("Total,1,2", "", true),
+        ("Subtotal,1,2", "Subtotal,2,2\nTotal,3,4", true),
+        ("", "Total,3,4\nCounted\nby\nIda\nElm", true),
+        ("Hall,1,2", "Post,2,2", false),
+        (",1,2", ",2,2\nTotal,3,4", false),
+    ] {
+        let table =
+            format!("Name,Ann,Ben\nA,1,\nB,,1\nC,,1\n{middle}\nD,1,\nE,,1\nF,1,\nG,,1\n{end}\n");
+        let read = |flags: &[ReadFlag]| {
+            parse(
+                table.clone().into(),
+                &ReadOptions::default().with(flags).unwrap(),
+            )
+        };
+        assert_eq!(read(&[]).is_ok(), is_clear, "{table}");
+        let read = shown(
+            &read(&[])
+                .or_else(|refusal| read(&refusal.readings[0].flags))
+                .unwrap(),
+        );
+        assert!(
+            read.contains("3 Ann") && read.contains("4 Ben") && !read.contains('>'),
+            "{table}{read}"
+        );
+    }
+}
+
+#[test]
 fn a_ballot_that_adds_up_by_chance_is_not_dropped_if_it_matters() {
     assert!(ballots("Ann,Ben\n1,\n1,1\n1,\n1,1\n4,2\n2,\n").contains("1 Ben>Ann"));
     let close = "Name,Ann,Ben,Cy\nD,1,2,3\nE,3,1,2\nF,4,3,5\n";
