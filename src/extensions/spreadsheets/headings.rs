@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
-use crate::people::words;
+use crate::words::words;
 
 /// No known heading is longer, even with a remark in brackets.
 const HEADING_BYTES_MAX: usize = 200;

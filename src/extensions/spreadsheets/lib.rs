@@ -15,6 +15,7 @@ mod people;
 mod sheet;
 #[cfg(test)]
 mod tests;
+mod words;
 mod workbook;
 mod write;
 
@@ -22,7 +23,8 @@ pub use error::{SheetError, SheetFault};
 pub use file::{DecodedFile, FileOrigin};
 pub use foreign::ForeignFile;
 pub use headings::{HeadingKind, is_title, is_total, mentions_names};
-pub use people::{ColumnHeading, RepeatedPeople, loosely, name_columns, words};
+pub use people::{ColumnHeading, RepeatedPeople, name_columns};
 pub use sheet::{Sheet, SheetRow, SheetRows};
+pub use words::{loosely, words};
 pub use workbook::WorkbookSheet;
 pub use write::CsvWriter;

@@ -6,7 +6,6 @@
 
 use std::ops::ControlFlow;
 
-use crate::tables::record::key;
 use crate::tables::table::Table;
 use crate::types::codec::CodecError;
 
@@ -97,7 +96,7 @@ impl RowGroup {
     #[must_use]
     pub fn of_range(table: Table, from: &[u8], to: Option<&[u8]>) -> Self {
         let start = from.first_chunk::<8>();
-        let end = start.and_then(|start| key::after_prefix(start));
+        let end = start.and_then(|start| after_prefix(start));
         let is_within = to.zip(end).is_some_and(|(to, end)| *to <= *end);
         Self {
             table,
@@ -106,6 +105,19 @@ impl RowGroup {
                 .map(|start| u64::from_be_bytes(*start)),
         }
     }
+}
+
+/// Returns the smallest key after all keys with this prefix, or `None` if there is none.
+#[must_use]
+pub fn after_prefix(prefix: &[u8]) -> Option<Vec<u8>> {
+    let mut end = prefix.to_vec();
+    while let Some(last) = end.pop() {
+        if let Some(next) = last.checked_add(1) {
+            end.push(next);
+            return Some(end);
+        }
+    }
+    None
 }
 
 pub(crate) fn last_number(row_key: &[u8], what: &str) -> Result<u64, ArchiveError> {

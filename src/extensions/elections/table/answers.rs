@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 
 use aegis_ledger::count::OPTIONS_MAX;
 
-use super::column::{Column, is_time};
+use super::cells::is_time;
+use super::column::Column;
 use super::commas::goes_on;
 use super::heading::{bracketed, has_word, letters};
 use super::lists::NameList;

@@ -4,10 +4,11 @@ use aegis_ledger::count::{OptionNo, Weight};
 use aegis_spreadsheets::SheetRow;
 use num_bigint::BigUint;
 
-use super::column::{Column, is_no_opinion, is_unranked};
+use super::cells::{is_no_opinion, is_unranked};
+use super::choices::{NamedChoices, unclear_lists};
+use super::column::Column;
 use super::form::FormProgram;
 use super::lists::ListMeaning;
-use super::places::{NamedChoices, unclear_lists};
 use super::questions::TableQuestion;
 use super::ranks::rank_max;
 use super::spellings::{CellMeaning, remarks_on_similar_names};

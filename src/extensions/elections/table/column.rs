@@ -3,50 +3,22 @@
 use aegis_spreadsheets::HeadingKind;
 use hashbrown::HashMap;
 
+use super::cells::{
+    NO, TICKED, UNTICKED, YES, is_address, is_among, is_empty_or_option, is_no_opinion, is_time,
+    is_unranked,
+};
 use super::form::FormHeading;
-use super::heading::{bracketed, has_word, letters, names_choice, rank};
-use super::identity::{Identities, is_address};
+use super::heading::{bracketed, has_word, letters, names_choice, numbered, rank};
+use super::identity::Identities;
 use super::scale::{direction, labelled};
-use super::ticks::has_ticks;
 use crate::ReadFlag;
 use crate::fault::{FileFault, quoted};
-use crate::names::{key, name};
+use crate::names::name;
 
 /// The number of different cells that are kept of each column.
 const EXAMPLES_MAX: usize = 16;
 /// The number of different cells of each column whose kind is remembered, which is enough for all candidates.
 const KINDS_MAX: usize = 128;
-/// CIVS and Elekto write this for a candidate whom a ballot compares with nobody.
-const NO_OPINION: &str = "no opinion";
-/// Cells that mean that the voter has made no choice.
-const UNRANKED: [&str; 16] = [
-    "",
-    "-",
-    "--",
-    "–",
-    "—",
-    "n/a",
-    "n.a",
-    "#n/a",
-    NO_OPINION,
-    "no preference",
-    "no choice",
-    "no answer",
-    "not ranked",
-    "unranked",
-    "skipped",
-    "(blank)",
-];
-/// Cells that mean the same in place of a rank. In place of a name, they can also be an option.
-const EMPTY_OR_OPTION: [&str; 7] = [
-    "na",
-    "nan",
-    "null",
-    "none",
-    "blank",
-    "abstain",
-    "abstention",
-];
 /// Headings of columns that identify a ballot or where it was cast.
 const IDS: [&str; 17] = [
     "ip",
@@ -190,42 +162,6 @@ fn number(text: &str) -> Option<f64> {
         !text.starts_with(char::is_alphabetic) && text.bytes().any(|byte| byte.is_ascii_digit());
     let number = has_digit.then(|| text.replace(',', ".").parse::<f64>());
     number?.ok().filter(|number| number.is_finite())
-}
-
-/// Whether a cell has a date with the time of day.
-pub(super) fn is_time(cell: &str) -> bool {
-    cell.contains(':') && cell.bytes().filter(u8::is_ascii_digit).count() >= 7
-}
-
-/// Whether a text has a date or a time of day, like `4 March 2027` or `10:00`.
-pub(super) fn is_date(text: &str) -> bool {
-    text.split(|char: char| !char.is_ascii_digit())
-        .filter(|digits| !digits.is_empty())
-        .count()
-        > 1
-}
-
-pub(super) fn numbered(column: usize) -> String {
-    format!("column {}", column + 1)
-}
-
-pub(super) fn is_no_opinion(cell: &str) -> bool {
-    is_among(cell, &[NO_OPINION])
-}
-
-pub(super) fn is_among(cell: &str, words: &[&str]) -> bool {
-    // Forms write no-break spaces and full-width letters.
-    let plain = (!cell.is_ascii()).then(|| key(cell));
-    let cell = plain.as_deref().unwrap_or(cell).trim_end_matches('.');
-    words.iter().any(|word| cell.eq_ignore_ascii_case(word))
-}
-
-pub(super) fn is_unranked(cell: &str) -> bool {
-    is_among(cell, &UNRANKED)
-}
-
-pub(super) fn is_empty_or_option(cell: &str) -> bool {
-    is_among(cell, &EMPTY_OR_OPTION)
 }
 
 impl Column {
@@ -440,4 +376,24 @@ impl Column {
     pub(super) fn is_about_voter(&self) -> bool {
         self.is_id() || self.identities.kind.is_some() || has_word(&self.heading, &VOTER_WORDS)
     }
+}
+
+/// Returns whether a cell has a tick, or `None` if it has something else.
+pub(super) fn tick(column: &Column, cell: &str) -> Option<bool> {
+    match rank(cell) {
+        Some(number) => (number <= 1).then_some(number == 1),
+        None if cell == column.name() || is_among(cell, &TICKED) || is_among(cell, &YES) => {
+            Some(true)
+        }
+        None => {
+            (is_unranked(cell) || is_among(cell, &UNTICKED) || is_among(cell, &NO)).then_some(false)
+        }
+    }
+}
+
+pub(super) fn has_ticks(column: &Column) -> bool {
+    let has_abstentions = column.unranked.as_deref().is_some_and(is_empty_or_option);
+    !has_abstentions
+        && !column.has_no_opinion
+        && column.answers().all(|cell| tick(column, cell).is_some())
 }

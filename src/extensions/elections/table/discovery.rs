@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::answers::{self, is_beside_the_vote};
-use super::column::{Column, ColumnRole};
+use super::column::{Column, ColumnRole, has_ticks};
 use super::heading::{ChoiceColumns, bracketed, points};
 use super::lists::NameList;
 use super::places::irregular_ballots;
@@ -171,7 +171,7 @@ fn of_series(table: &ElectionTable<'_>, series: &ChoiceColumns) -> Option<TableQ
     let has_ticks = wants_ticks
         && columns
             .iter()
-            .all(|it| ticks::has_ticks(it) || ticks::has_marks(it));
+            .all(|it| has_ticks(it) || ticks::has_marks(it));
     if has_ticks || (texts <= numbers && !(numbers > 0 && has_choices)) {
         return None;
     }

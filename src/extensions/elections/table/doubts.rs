@@ -4,25 +4,19 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::count::OPTIONS_MAX;
 
+use super::ReadingDoubt;
 use super::cast::ChosenReading;
-use super::column::{Column, ColumnRole};
+use super::column::{Column, ColumnRole, has_ticks, tick};
 use super::form::stem;
 use super::heading::{bracketed, prefix};
-use super::questions::{QuestionLayout, unclear};
+use super::questions::QuestionLayout;
 use super::ranks::{are_rankings, ranks_of};
 use super::spellings::is_short_mark;
 use super::survey::ElectionTable;
-use super::ticks::{has_ticks, may_be_motion, tick};
-use crate::fault::{FileFault, UncountableFile, listed, quoted};
+use super::ticks::may_be_motion;
+use super::voters::unclear;
+use crate::fault::{FileFault, listed, quoted};
 use crate::{CellContent, ReadFlag};
-
-#[derive(Clone)]
-pub(super) struct ReadingDoubt {
-    /// The options of the other reading.
-    pub(super) other: Vec<ReadFlag>,
-    /// The error if that reading has other winners.
-    pub(super) refusal: UncountableFile,
-}
 
 pub(super) fn about(table: &ElectionTable<'_>, reading: &ChosenReading) -> Vec<ReadingDoubt> {
     let columns = table.pick(&reading.question.columns);

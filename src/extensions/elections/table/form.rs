@@ -7,9 +7,8 @@ use std::collections::BTreeMap;
 
 use aegis_spreadsheets::SheetRow;
 
-use super::column::numbered;
-use super::heading::letters;
-use super::ticks::is_mark;
+use super::cells::is_mark;
+use super::heading::{letters, numbered};
 
 const MICROSOFT: &str = "id starttime completiontime email name lastmodifiedtime totalpoints quizfeedback gradepostedtime";
 const SURVEY_MONKEY: &str = "respondentid collectorid startdate enddate datecreated datemodified ipaddress emailaddress \

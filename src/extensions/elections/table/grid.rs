@@ -3,13 +3,14 @@
 use aegis_spreadsheets::is_total;
 
 use super::cast::CellReading;
-use super::column::{Column, ColumnRole, is_no_opinion};
+use super::cells::is_no_opinion;
+use super::column::{Column, ColumnRole};
 use super::form::FormProgram;
 use super::heading::bracketed;
-use super::questions::{QuestionLayout, TableQuestion, unclear};
+use super::questions::{QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
 use super::ticks;
-use super::voters::VoterColumns;
+use super::voters::{VoterColumns, unclear};
 use super::{ranks, scores, snapshot};
 use crate::CellContent;
 use crate::ballots::check_candidates;

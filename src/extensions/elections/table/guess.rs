@@ -1,7 +1,9 @@
 //! Chooses the reading of a table: its question, the meaning of the cells, and the rows that count.
 
+use std::collections::BTreeSet;
+
 use super::cast::ChosenReading;
-use super::column::ColumnRole;
+use super::column::{ColumnRole, has_ticks};
 use super::form::FormProgram;
 use super::questions::{QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
@@ -34,7 +36,7 @@ pub(super) fn reading(table: &mut ElectionTable<'_>) -> Result<ChosenReading, Un
 fn find_question(table: &mut ElectionTable<'_>) -> Result<TableQuestion, UncountableFile> {
     let head = table.head;
     let at_head = |fault: FileFault| fault.at(head);
-    titles::check_is_no_ballot(table).map_err(at_head)?;
+    check_is_no_ballot(table).map_err(at_head)?;
     table.assign_roles().map_err(at_head)?;
     if !table.options.choices.is_empty() {
         return selection::of_choices(table).map_err(at_head);
@@ -82,4 +84,20 @@ fn remarks_on_others(
         format!("The column {label:?} has numbers. If they are weights, which can change the result, name it with --weights.")
     });
     labels.into_iter().chain(numeric).collect()
+}
+
+/// Refuses a table in which several headings are also answers.
+fn check_is_no_ballot(table: &ElectionTable<'_>) -> Result<(), FileFault> {
+    let columns = table
+        .open()
+        .filter(|it| table.options.headings.is_none() && it.texts > it.numbers && !has_ticks(it));
+    let answers = BTreeSet::from_iter(columns.clone().flat_map(|it| it.answers()));
+    let headings = BTreeSet::from_iter(columns.clone().map(|it| it.heading.as_str()));
+    let repeated = Vec::from_iter(columns.filter(|it| {
+        answers.contains(it.heading.as_str()) && it.answers().any(|cell| headings.contains(cell))
+    }));
+    match repeated[..] {
+        [first, _, ..] => Err(titles::no_headings(&first.heading)),
+        _ => Ok(()),
+    }
 }

@@ -331,3 +331,7 @@ pub(super) fn is_proper(ranks: impl Iterator<Item = u64>) -> bool {
     }
     count > 0 && seen.trailing_ones() == count
 }
+
+pub(super) fn numbered(column: usize) -> String {
+    format!("column {}", column + 1)
+}

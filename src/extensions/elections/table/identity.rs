@@ -5,7 +5,7 @@ use std::hash::BuildHasher as _;
 use aegis_spreadsheets::HeadingKind;
 use hashbrown::DefaultHashBuilder;
 
-use super::column::is_unranked;
+use super::cells::{is_address, is_unranked};
 use crate::names::key;
 
 /// Cells that many voters can have in a column of names or accounts.
@@ -62,15 +62,6 @@ impl Identities {
     pub(super) const fn has_addresses(&self) -> bool {
         self.kind.is_none() && !self.hashes.is_empty()
     }
-}
-
-pub(super) fn is_address(cell: &str) -> bool {
-    let is_wallet = cell.len() >= 42 && cell.starts_with("0x");
-    is_wallet
-        || (cell.contains('@')
-            && cell.contains('.')
-            && !cell.starts_with('@')
-            && !cell.contains(' '))
 }
 
 fn fold(cell: &str, folded: &mut String) {

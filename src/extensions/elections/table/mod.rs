@@ -11,6 +11,8 @@
 
 mod answers;
 mod cast;
+mod cells;
+mod choices;
 mod column;
 mod commas;
 mod discovery;
@@ -32,8 +34,6 @@ mod scores;
 mod selection;
 mod snapshot;
 mod spellings;
-mod subtotals;
-mod sums;
 mod survey;
 mod ticks;
 mod titles;
@@ -43,13 +43,20 @@ mod voters;
 use aegis_spreadsheets::DecodedFile;
 
 use crate::{Election, OfferedReading, ReadFlag, ReadOptions, UncountableFile, WinnersOf};
-use doubts::ReadingDoubt;
 use survey::ElectionTable;
 
 /// The most readings that are tried for a refusal.
 const ATTEMPTS_MAX: usize = 64;
 /// Of a large table, only so many readings are tried as fit into these bytes, but at least three.
 const ATTEMPTED_BYTES_MAX: usize = 16 << 20;
+
+#[derive(Clone)]
+struct ReadingDoubt {
+    /// The options of the other reading.
+    other: Vec<ReadFlag>,
+    /// The error if that reading has other winners.
+    refusal: UncountableFile,
+}
 
 pub(super) fn parse(
     file: &DecodedFile,

@@ -1,17 +1,16 @@
 //! Tables with names in their cells: a column for each choice, or one column with lists.
 
-use aegis_ledger::count::OPTIONS_MAX;
-use aegis_spreadsheets::SheetRow;
-use hashbrown::{HashMap, HashSet};
+use hashbrown::HashSet;
 
 use super::cast::CellReading;
+use super::choices::{CELLS_MAX, CHOICES_MAX, ChoiceReader, NamedChoices, TOO_MANY_CHOICES};
 use super::column::{Column, ColumnRole};
-use super::commas::{CommaParts, InnerCommas, share_a_part};
+use super::commas::share_a_part;
 use super::heading::{names_choice, rank};
 use super::lists::{ListMeaning, NameList};
 use super::questions::{Certainty, QuestionLayout, TableQuestion, as_choices, unplaced};
 use super::ranks::PATTERN_ROWS_LEAST;
-use super::spellings::{CellMeaning, NamedCandidates, is_name};
+use super::spellings::{NamedCandidates, is_name};
 use super::survey::ElectionTable;
 use super::ticks::{are_ticks, may_be_motion};
 use super::titles::no_headings;
@@ -20,34 +19,12 @@ use crate::CellContent;
 use crate::fault::{FileFault, UncountableFile, quoted};
 use crate::names::name;
 
-/// The most different cells of a table: each candidate, and many combinations of candidates.
-const CELLS_MAX: usize = 4_096;
-/// The most choices of a ballot.
-const CHOICES_MAX: usize = 256;
-const TOO_MANY_CHOICES: FileFault = FileFault::TooMany {
-    what: "choices on a ballot",
-    most: CHOICES_MAX,
-};
-
 /// The different cells with choices.
 #[derive(Default)]
 struct ChoiceCells {
     /// The cells, in the order in which they first appear.
     cells: Vec<String>,
     known: HashSet<String>,
-}
-
-pub(super) struct NamedChoices {
-    pub(super) reader: ChoiceReader,
-    pub(super) meanings: HashMap<String, CellMeaning>,
-    pub(super) order: ListMeaning,
-}
-
-/// Takes the choices from the cells of a question.
-pub(super) struct ChoiceReader {
-    columns: Vec<usize>,
-    list: Option<NameList>,
-    commas: Option<InnerCommas>,
 }
 
 /// Reads all rows, since only all cells together show what each of them means.
@@ -120,17 +97,6 @@ pub(super) fn guess(
     })
 }
 
-pub(super) fn unclear_lists(question: &TableQuestion) -> FileFault {
-    FileFault::UnclearLists {
-        column: quoted(&question.name),
-    }
-    .or_cells(&[
-        CellContent::Approvals,
-        CellContent::Ranks,
-        CellContent::Choices,
-    ])
-}
-
 /// Counts the ballots of the sample that name somebody twice, and those that only lack a first choice.
 pub(super) fn irregular_ballots(table: &ElectionTable<'_>, columns: &[usize]) -> (usize, usize) {
     let (mut repeating, mut skipping) = (0, 0);
@@ -192,58 +158,6 @@ fn meaning(
             }
             meaning => meaning,
         },
-    }
-}
-
-impl ChoiceReader {
-    fn new(table: &ElectionTable<'_>, question: &TableQuestion) -> Result<Self, UncountableFile> {
-        let (columns, cells) = (question.columns.clone(), table.options.cells);
-        let list = match question.layout {
-            QuestionLayout::List(list) if cells != Some(CellContent::Choices) => Some(list),
-            _ => None,
-        };
-        let mut commas = None;
-        if list.is_some_and(NameList::has_unclear_commas) {
-            let mut parts = CommaParts::default();
-            table.ballots(|row| {
-                parts.add(row.cell(columns[0]));
-                match parts.len() {
-                    ..CELLS_MAX => Ok(()),
-                    found => Err(FileFault::Candidates { found }),
-                }
-            })?;
-            // If the user says that there are lists and no cell shows where, each comma separates.
-            commas = Some(parts.settle()).filter(|commas| commas.has_lists);
-            if commas.is_none() && cells.is_none() {
-                return Err(unclear_lists(question).at(table.head));
-            }
-        }
-        Ok(Self {
-            columns,
-            list,
-            commas,
-        })
-    }
-
-    /// Returns the choices of a row, the best first.
-    pub(super) fn choices<'r>(&self, row: &'r SheetRow) -> Result<Vec<&'r str>, FileFault> {
-        let cells = self.columns.iter().map(|at| row.cell(*at));
-        let mut choices = Vec::with_capacity(OPTIONS_MAX);
-        match (&self.commas, self.list) {
-            (Some(commas), _) => choices.extend(
-                commas
-                    .items(row.cell(self.columns[0]))
-                    .take(CHOICES_MAX + 1),
-            ),
-            (None, Some(list)) => {
-                choices.extend(list.items(row.cell(self.columns[0])).take(CHOICES_MAX + 1))
-            }
-            (None, None) => choices.extend(cells),
-        }
-        if choices.len() > CHOICES_MAX {
-            return Err(TOO_MANY_CHOICES);
-        }
-        Ok(choices)
     }
 }
 

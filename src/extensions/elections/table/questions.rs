@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use super::column::{Column, ColumnRole};
+use super::column::Column;
 use super::lists::NameList;
-use super::voters::may_be_weights;
 use crate::fault::{FileFault, quoted};
 use crate::{CellContent, ReadFlag};
 
@@ -94,17 +93,6 @@ impl TableQuestion {
             CellContent::Approvals => true,
         }
     }
-}
-
-pub(super) fn unclear(column: &Column) -> FileFault {
-    FileFault::UnclearColumn {
-        column: quoted(&column.label()),
-    }
-    .or_any([ReadFlag::Candidate, ReadFlag::Ignore].map(|flag| flag(column.reference())))
-    .or_any(
-        (may_be_weights(column) || column.role == ColumnRole::Count)
-            .then(|| ReadFlag::Weights(column.reference())),
-    )
 }
 
 pub(super) fn unplaced(column: &Column) -> FileFault {

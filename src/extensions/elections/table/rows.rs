@@ -5,13 +5,14 @@ use std::collections::BTreeSet;
 use aegis_spreadsheets::{Sheet, SheetRow};
 use hashbrown::HashSet;
 
-use super::doubts::ReadingDoubt;
+use super::ReadingDoubt;
 use super::form::TableHead;
-use super::survey::COLUMNS_MAX;
 use super::titles;
 use crate::ReadOptions;
 use crate::fault::{FileFault, UncountableFile};
 
+/// The most columns of a table. Excel has the same limit.
+pub(super) const COLUMNS_MAX: usize = 16_384;
 /// The number of rows from which the headings are guessed.
 const TOP_ROWS: usize = 20;
 

@@ -2,9 +2,9 @@
 
 use super::column::{Column, ColumnRole};
 use super::heading::bracketed;
-use super::questions::unclear;
 use super::scale::speaks_of_scores;
 use super::survey::ElectionTable;
+use super::voters::unclear;
 use crate::CellContent;
 use crate::fault::{FileFault, quoted};
 

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use aegis_ledger::count::{OPTIONS_MAX, OptionNo};
 
-use super::column::{is_among, is_empty_or_option, is_unranked};
+use super::cells::{is_among, is_empty_or_option, is_unranked};
 use crate::Election;
 use crate::ballots::MarkedRank;
 use crate::fault::{FileFault, quoted};

@@ -6,7 +6,8 @@ use aegis_ledger::count::OptionNo;
 use aegis_spreadsheets::SheetRow;
 
 use super::answers::is_beside_the_vote;
-use super::column::{Column, ColumnRole, is_among, is_empty_or_option, is_unranked};
+use super::cells::{NO, is_among, is_word};
+use super::column::{Column, ColumnRole, has_ticks, tick};
 use super::form::FormProgram;
 use super::heading::{bracketed, has_word, rank};
 use super::questions::{Certainty, QuestionLayout, TableQuestion};
@@ -15,43 +16,7 @@ use crate::ballots::MarkedRank;
 use crate::fault::{FileFault, listed, quoted};
 use crate::{CellContent, ReadFlag};
 
-const TICKED: [&str; 12] = [
-    "x", "ok", "✓", "✔", "☑", "✅", "true", "wahr", "on", "checked", "selected", "approve",
-];
-const UNTICKED: [&str; 6] = ["☐", "false", "falsch", "off", "unchecked", "not selected"];
-/// These are also the answers to a motion.
-const YES: [&str; 7] = ["yes", "y", "ja", "oui", "sí", "si", "sim"];
-const NO: [&str; 5] = ["no", "n", "nein", "non", "não"];
 const CONSENT_WORDS: [&str; 6] = ["agree", "accept", "confirm", "consent", "paid", "present"];
-
-/// Returns whether a cell has a tick, or `None` if it has something else.
-pub(super) fn tick(column: &Column, cell: &str) -> Option<bool> {
-    match rank(cell) {
-        Some(number) => (number <= 1).then_some(number == 1),
-        None if cell == column.name() || is_among(cell, &TICKED) || is_among(cell, &YES) => {
-            Some(true)
-        }
-        None => {
-            (is_unranked(cell) || is_among(cell, &UNTICKED) || is_among(cell, &NO)).then_some(false)
-        }
-    }
-}
-
-/// Whether a cell has a number, a tick, or a word for no tick.
-pub(super) fn is_mark(cell: &str) -> bool {
-    rank(cell).is_some() || is_word(cell) || is_among(cell, &TICKED) || is_among(cell, &UNTICKED)
-}
-
-fn is_word(cell: &str) -> bool {
-    is_among(cell, &YES) || is_among(cell, &NO)
-}
-
-pub(super) fn has_ticks(column: &Column) -> bool {
-    let has_abstentions = column.unranked.as_deref().is_some_and(is_empty_or_option);
-    !has_abstentions
-        && !column.has_no_opinion
-        && column.answers().all(|cell| tick(column, cell).is_some())
-}
 
 pub(super) fn may_be_motion(column: &Column) -> bool {
     has_ticks(column) && column.answers().any(is_word)

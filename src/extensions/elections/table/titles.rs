@@ -4,12 +4,9 @@ use std::collections::BTreeSet;
 
 use aegis_spreadsheets::{HeadingKind, SheetRow};
 
-use super::column::{is_date, is_time, is_unranked};
+use super::cells::{is_address, is_date, is_mark, is_time, is_unranked};
 use super::form::TableHead;
 use super::heading::names_choice;
-use super::identity::is_address;
-use super::survey::ElectionTable;
-use super::ticks::{has_ticks, is_mark};
 use crate::ReadFlag;
 use crate::fault::{FileFault, UncountableFile, quoted};
 
@@ -74,22 +71,6 @@ fn evidence(row: &SheetRow, below: &[SheetRow]) -> usize {
                 || HeadingKind::of(cell).is_some()
         });
     cells.count()
-}
-
-/// Refuses a table in which several headings are also answers.
-pub(super) fn check_is_no_ballot(table: &ElectionTable<'_>) -> Result<(), FileFault> {
-    let columns = table
-        .open()
-        .filter(|it| table.options.headings.is_none() && it.texts > it.numbers && !has_ticks(it));
-    let answers = BTreeSet::from_iter(columns.clone().flat_map(|it| it.answers()));
-    let headings = BTreeSet::from_iter(columns.clone().map(|it| it.heading.as_str()));
-    let repeated = Vec::from_iter(columns.filter(|it| {
-        answers.contains(it.heading.as_str()) && it.answers().any(|cell| headings.contains(cell))
-    }));
-    match repeated[..] {
-        [first, _, ..] => Err(no_headings(&first.heading)),
-        _ => Ok(()),
-    }
 }
 
 pub(super) fn no_headings(heading: &str) -> FileFault {

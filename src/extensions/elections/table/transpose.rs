@@ -3,10 +3,12 @@
 use aegis_ledger::count::OPTIONS_MAX;
 use aegis_spreadsheets::{DecodedFile, SheetRow};
 
-use super::column::{Column, is_date};
+use super::cells::is_date;
+use super::column::Column;
 use super::heading::{has_word, is_proper, names_choice};
 use super::ranks;
-use super::survey::{COLUMNS_MAX, ElectionTable};
+use super::rows::COLUMNS_MAX;
+use super::survey::ElectionTable;
 use crate::fault::{FileFault, UncountableFile};
 use crate::{CellContent, FILE_BYTES_MAX, ReadFlag};
 

@@ -188,3 +188,14 @@ impl WeightColumn {
         })
     }
 }
+
+pub(super) fn unclear(column: &Column) -> FileFault {
+    FileFault::UnclearColumn {
+        column: quoted(&column.label()),
+    }
+    .or_any([ReadFlag::Candidate, ReadFlag::Ignore].map(|flag| flag(column.reference())))
+    .or_any(
+        (may_be_weights(column) || column.role == ColumnRole::Count)
+            .then(|| ReadFlag::Weights(column.reference())),
+    )
+}

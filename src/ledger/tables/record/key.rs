@@ -4,6 +4,7 @@
 use aegis_crypto::{Digest, Kid};
 
 use crate::rules::tiers::TierSet;
+pub use crate::tables::archive::after_prefix;
 use crate::types::ids::{AgentId, AgentNo, LedgerTime, Name, ProposalNo, SpaceId, TokenNo, VoteId};
 use crate::types::kinds::{Category, DelegationScope, EvidenceKind};
 use crate::types::principal::Principal;
@@ -232,17 +233,4 @@ pub fn kid(kid: &Kid) -> Vec<u8> {
 #[must_use]
 pub fn subtree(level: u8, position: u64) -> Vec<u8> {
     [&[level][..], &position.to_be_bytes()].concat()
-}
-
-/// Returns the smallest key after all keys with this prefix, or `None` if there is none.
-#[must_use]
-pub fn after_prefix(prefix: &[u8]) -> Option<Vec<u8>> {
-    let mut end = prefix.to_vec();
-    while let Some(last) = end.pop() {
-        if let Some(next) = last.checked_add(1) {
-            end.push(next);
-            return Some(end);
-        }
-    }
-    None
 }

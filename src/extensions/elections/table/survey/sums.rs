@@ -2,14 +2,13 @@
 
 use aegis_spreadsheets::{SheetRow, is_total};
 
-use super::column::{Column, is_time};
-use super::doubts::ReadingDoubt;
-use super::heading::is_proper;
-use super::identity::is_address;
+use super::ElectionTable;
 use super::subtotals::{Subtotal, is_near};
-use super::survey::ElectionTable;
-use super::ticks::tick;
 use crate::fault::FileFault;
+use crate::table::ReadingDoubt;
+use crate::table::cells::{is_address, is_time};
+use crate::table::column::{Column, tick};
+use crate::table::heading::is_proper;
 use crate::{CellContent, ReadFlag};
 
 /// The search ends after so many rows of sums, since each can take another pass over the table.

@@ -2,8 +2,7 @@
 
 use aegis_spreadsheets::{SheetRow, is_total};
 
-use super::column::is_time;
-use super::identity::is_address;
+use crate::table::cells::{is_address, is_time};
 
 /// A row that has the sums of all ballots above it, or of those since the last such row.
 pub(super) struct Subtotal {

@@ -1,19 +1,21 @@
 //! The first pass over a table, which finds the headings and examines the columns.
 
+mod subtotals;
+mod sums;
+
 use aegis_spreadsheets::{DecodedFile, FileOrigin, SheetRow};
 use hashbrown::HashMap;
 
-use super::column::{Column, ColumnRole, numbered};
+use self::subtotals::SubtotalSearch;
+use super::column::{Column, ColumnRole};
 use super::form::{FormHeading, FormProgram};
-use super::rows::{SkippedRows, TableRows};
-use super::subtotals::SubtotalSearch;
-use super::{lists, sums};
+use super::heading::numbered;
+use super::lists;
+use super::rows::{COLUMNS_MAX, SkippedRows, TableRows};
 use crate::ReadOptions;
 use crate::fault::{FileFault, UncountableFile, listed, quoted};
 use crate::names::key;
 
-/// The most columns of a table. Excel has the same limit.
-pub(super) const COLUMNS_MAX: usize = 16_384;
 /// The most rows in the sample.
 const SAMPLE_MAX: usize = 1_024;
 /// Headings of the column with the number of voters of a ballot.
