@@ -1,6 +1,7 @@
 """Clusters of Aegis and of etcd for benches/compare/run, and the load on them."""
 
 import json
+import os
 import pathlib
 import random
 import re
@@ -32,6 +33,13 @@ class Setting:
     generator: str
     round_trip_ms: int
     committee: bool
+    own_core: bool
+
+    def pinned(self, command: list[str]) -> list[str]:
+        """With `own_core`, the generator runs on the last core, and the nodes on the others."""
+        *others, last = map(str, sorted(os.sched_getaffinity(0)))
+        cores = last if command[0] == self.generator else ",".join(others)
+        return ["taskset", "--cpu-list", cores, *command] if self.own_core else command
 
 
 class Load(NamedTuple):
@@ -75,7 +83,8 @@ class System:
 
     def spawn(self, command: list[str]) -> "subprocess.Popen[bytes]":
         with open(self.folder / f"{len(self.processes) + 1}.log", "ab") as log:
-            process = self.setting.stack.enter_context(subprocess.Popen(command, stdout=log, stderr=log))
+            process = subprocess.Popen(self.setting.pinned(command), stdout=log, stderr=log)
+        self.setting.stack.enter_context(process)
         self.setting.stack.callback(process.kill)
         return process
 
@@ -117,7 +126,7 @@ class System:
             words = [self.leader().removeprefix("http://"), path, load.connections, seconds, load.per_second]
             commands.append([self.setting.generator, self.protocol, *map(str, words)])
         before = self.cpu_us()
-        running = [subprocess.Popen(command, stdout=subprocess.PIPE) for command in commands]
+        running = [subprocess.Popen(self.setting.pinned(command), stdout=subprocess.PIPE) for command in commands]
         outputs = [it.communicate()[0] for it in running]
         if any(it.returncode for it in running):
             raise SystemExit(f"the load on {self.name} has failed")
