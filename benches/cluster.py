@@ -10,7 +10,6 @@ import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from typing import Any
 from urllib.request import urlopen
 
 # The CPU time that an idle node can use in one second, for its heartbeats.
