@@ -11,7 +11,7 @@ use crate::support::files::project;
 const SYSTEM: &str = r#"
     for folder in /etc/systemd/system /run; do mount -t tmpfs none $folder; done
     ln -s /old /etc/systemd/system/old.service
-    echo '[[ $2 = *firefox-esr* ]] && echo "Candidate: (none)" || echo "Candidate: 1.0"' >/run/apt-cache
+    echo 'printf "%s\n" caddy broken g++-11 | grep -qE "$2" && echo "Candidate: 1.0" || echo "Candidate: (none)"' >/run/apt-cache
     echo '[ $1 = update ] && exit
         for name in "${@:2}"; do
             [[ $name = -* ]] && continue
@@ -32,6 +32,7 @@ fn new_packages_leave_no_service_running_or_enabled() {
     }
     for (second, expected) in [
         ("firefox-esr", "installed caddy\nold.service"),
+        ("g++-11", "installed caddy\ninstalled g++-11\nold.service"),
         (
             "broken",
             "failed\ninstalled caddy\ninstalled broken\nold.service",
