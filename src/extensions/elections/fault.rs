@@ -213,6 +213,13 @@ pub(super) enum FileFault {
         "{found:?} can be a candidate, or a tabulator's word for an invalid choice; say it with --replace"
     )]
     UnclearMark { found: String },
+    #[error(
+        "--question names one column, which can be a question of its own (--cells choices), or one candidate among the others \
+         (--cells {cells})"
+    )]
+    UnclearQuestion { cells: &'static str },
+    #[error("most ballots have an x beside other ticks, so it can mean no; say it with --replace")]
+    UnclearCross,
     #[error("the options say two different things about the column {column:?}; leave one out")]
     TwoRoles { column: String },
     #[error(

@@ -22,6 +22,8 @@ pub struct ReadOptions {
     pub is_for_approval: bool,
     /// Whether the user has said how many choices of a ranking are approvals.
     pub limits_approvals: bool,
+    /// The number of seats, if the user has said it.
+    pub seats: Option<usize>,
     /// The line with the headings, or 0 for none.
     pub headings: Option<u64>,
     /// The lines that sum up the others. By default they are detected.
@@ -148,6 +150,7 @@ impl ReadOptions {
                 skipped_ranks_max: self.skipped_ranks_max,
                 is_for_approval: self.is_for_approval,
                 limits_approvals: self.limits_approvals,
+                seats: self.seats,
                 ..Self::default()
             }
     }

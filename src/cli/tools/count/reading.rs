@@ -133,6 +133,7 @@ impl ElectionFileArgs {
             }),
             is_for_approval: rules.is_for_approval(),
             limits_approvals: rules.limits_approvals(),
+            seats: rules.seats(),
             headings: self.headings,
             sums: self.sums.clone(),
             transposes: (self.transpose || self.no_transpose).then_some(self.transpose),
@@ -176,23 +177,13 @@ fn refusal(error: ReadElectionError) -> Failure {
         let mut words = typed.clone();
         words.splice(end..end, reading.flags.iter().flat_map(ReadFlag::words));
         let line = Vec::from_iter(words.iter().map(|word| quoted(word))).join(" ");
-        (plain(&line) == line).then(|| {
-            format!(
-                "{}
-    {line}",
-                plain(&reading.summary)
-            )
-        })
+        (plain(&line) == line).then(|| format!("{}\n    {line}", plain(&reading.summary)))
     }));
     match offers.is_empty() {
         true => Failure::failed(error),
         false => Failure::failed(error).advise(format_args!(
-            "run the command for the reading that you mean:
-{}",
-            offers.join(
-                "
-"
-            )
+            "run the command for the reading that you mean:\n{}",
+            offers.join("\n")
         )),
     }
 }

@@ -97,6 +97,10 @@ impl CountRuleArgs {
         self.choose.is_some()
     }
 
+    pub(super) fn seats(&self) -> Option<usize> {
+        self.seats.and_then(|seats| seats.try_into().ok())
+    }
+
     /// Returns who is elected and who is tied by each method.
     pub(super) fn winners(&self, mut election: Election) -> Option<Vec<BTreeSet<String>>> {
         let results = self.count(&mut election).ok()?.results;

@@ -23,21 +23,74 @@ pub(super) fn about(table: &ElectionTable<'_>, reading: &ChosenReading) -> Vec<R
     let mut doubts = further_candidates(table, reading, &columns);
     doubts.extend(several_questions(table, reading, &columns));
     doubts.extend(short_marks(table, reading));
-    let options = table.options;
-    if reading.question.is_numbered && options.is_for_approval && !options.limits_approvals {
-        let fault = FileFault::UnclearOrder {
-            columns: columns.len(),
-        };
-        doubts.push((
-            ReadFlag::Cells(CellContent::Approvals),
-            fault.or_cells(&[CellContent::Approvals, CellContent::Choices]),
-        ));
-    }
+    doubts.extend(unordered_choices(table, reading));
+    doubts.extend(named_column(table, reading, &columns));
+    doubts.extend(crosses(table, reading, &columns));
     let doubts = doubts.into_iter().map(|(flag, fault)| ReadingDoubt {
         other: vec![flag],
         refusal: fault.at(table.head),
     });
     doubts.chain(table.source.doubts.iter().cloned()).collect()
+}
+
+/// Columns with names can be approvals if only numbers order them, or if there is one for each seat.
+fn unordered_choices(
+    table: &ElectionTable<'_>,
+    reading: &ChosenReading,
+) -> Option<(ReadFlag, FileFault)> {
+    let (question, options) = (&reading.question, table.options);
+    let columns = question.columns.len();
+    let fits_seats = question.layout == QuestionLayout::Places
+        && options.choices.is_empty()
+        && options.seats == Some(columns);
+    let is_unclear = (question.is_numbered || fits_seats) && columns > 1;
+    (is_unclear && options.is_for_approval && !options.limits_approvals).then(|| {
+        let cells = [CellContent::Approvals, CellContent::Choices];
+        let fault = FileFault::UnclearOrder { columns }.or_cells(&cells);
+        (ReadFlag::Cells(cells[0]), fault)
+    })
+}
+
+/// `--question` with a candidate's name can choose among questions. But the column can also be a motion with 1 and 0.
+fn named_column(
+    table: &ElectionTable<'_>,
+    reading: &ChosenReading,
+    columns: &[&Column],
+) -> Option<(ReadFlag, FileFault)> {
+    let (question, content) = (&reading.question, reading.cells.content);
+    let has_candidates = match content {
+        CellContent::Ranks => columns.len() > 2 && are_rankings(table, columns),
+        _ => table.options.is_for_approval && !question.others.is_empty(),
+    };
+    (question.is_partly_named && !has_candidates).then(|| {
+        let fault = FileFault::UnclearQuestion {
+            cells: content.as_str(),
+        };
+        let fault = fault.or_cells(&[CellContent::Choices, content]);
+        (ReadFlag::Cells(CellContent::Choices), fault)
+    })
+}
+
+/// An `x` can mean no if the same ballots have other ticks.
+fn crosses(
+    table: &ElectionTable<'_>,
+    reading: &ChosenReading,
+    columns: &[&Column],
+) -> Option<(ReadFlag, FileFault)> {
+    let is_cross = |cell: &&str| cell.eq_ignore_ascii_case("x");
+    let crosses = table.sample.iter().filter_map(|row| {
+        let cells = columns.iter().map(|it| (it, row.cell(it.at)));
+        let ticks = cells.filter(|(it, cell)| tick(it, cell) == Some(true));
+        let mut ticks = ticks.map(|(_, cell)| cell);
+        let cross = ticks.clone().find(is_cross)?;
+        ticks.any(|cell| !is_cross(&cell)).then_some(cross)
+    });
+    let crosses = Vec::from_iter(crosses);
+    let is_usual = crosses.len() * 2 > table.sample.len();
+    (is_usual && reading.cells.content == CellContent::Approvals).then(|| {
+        let flags = ["", "✓"].map(|to| ReadFlag::Replace(crosses[0].to_owned(), to.to_owned()));
+        (flags[0].clone(), FileFault::UnclearCross.or_any(flags))
+    })
 }
 
 /// A column with the same kind of cells as the candidates' can be one, whatever its heading says.

@@ -36,6 +36,7 @@ mod snapshot;
 mod spellings;
 mod survey;
 mod ticks;
+mod times;
 mod titles;
 mod transpose;
 mod voters;
@@ -114,7 +115,9 @@ fn offers(
     while attempts > 0
         && let Some(flags) = untried.pop()
     {
-        let Some(options) = options.with(&flags) else {
+        let has_needless_flags = |it: &OfferedReading| it.flags.iter().all(|it| flags.contains(it));
+        let is_new = !offers.iter().any(has_needless_flags);
+        let Some(options) = options.with(&flags).filter(|_| is_new) else {
             continue;
         };
         attempts -= 1;

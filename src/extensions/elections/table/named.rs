@@ -11,6 +11,7 @@ use super::questions::{Certainty, QuestionLayout, TableQuestion};
 use super::survey::ElectionTable;
 use super::ticks::may_be_motion;
 use super::voters::may_be_weights;
+use crate::CellContent;
 use crate::names::key;
 
 /// Finds a question by its number, its name, the text or id that its columns share, or a part of its name that no other has.
@@ -53,8 +54,12 @@ pub(super) fn named(
     })
     .or_else(|| only(all, |it| it.certainty > Certainty::Plain && fits(it)))
     .or_else(|| only(all, fits));
-    if found.is_some() {
-        return found;
+    if let Some(at) = found {
+        let question = &mut all[at];
+        question.is_partly_named = question.layout == QuestionLayout::Ranks && columns.len() == 1;
+        if !question.is_partly_named || table.options.cells != Some(CellContent::Choices) {
+            return found;
+        }
     }
     all.push(match Vec::from_iter(columns.iter().copied())[..] {
         [] => return None,

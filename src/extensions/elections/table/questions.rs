@@ -21,6 +21,8 @@ pub(super) struct TableQuestion {
     pub(super) others: BTreeSet<usize>,
     /// Whether only numbers in the headings suggest an order, as in `Motion 1`, `Motion 2`.
     pub(super) is_numbered: bool,
+    /// Whether `--question` names only one of its columns.
+    pub(super) is_partly_named: bool,
     /// The text before the candidate in each heading.
     pub(super) prefix: String,
     /// The name, if the user has chosen the question.
@@ -71,6 +73,7 @@ impl TableQuestion {
             cells: None,
             others: BTreeSet::new(),
             is_numbered: false,
+            is_partly_named: false,
             prefix: String::new(),
             title: None,
         }

@@ -8,6 +8,7 @@ use aegis_spreadsheets::{ColumnHeading, HeadingKind, RepeatedPeople, SheetRow, n
 use super::column::{Column, ColumnRole};
 use super::form::FormProgram;
 use super::survey::ElectionTable;
+use super::times;
 use crate::fault::{FileFault, UncountableFile, listed, quoted};
 use crate::{ReadFlag, RepeatedVoters};
 
@@ -60,12 +61,16 @@ pub(super) fn settle(
                 .to_owned(),
         ]);
     }
+    let mut lines = Vec::from_iter(lines.into_values());
     // SurveyMonkey writes the newest answer first.
-    let keeps_top = (which == First) != table.is_from(FormProgram::SurveyMonkey);
+    if table.is_from(FormProgram::SurveyMonkey) {
+        lines.iter_mut().for_each(|lines| lines.reverse());
+    }
+    times::sort(table, question, &mut lines)?;
     let others = lines
-        .values()
+        .iter()
         .filter(|_| which != All)
-        .flat_map(|lines| match keeps_top {
+        .flat_map(|lines| match which == First {
             true => &lines[1..],
             false => &lines[..lines.len() - 1],
         });

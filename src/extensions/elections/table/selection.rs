@@ -7,7 +7,7 @@ use super::named::named;
 use super::questions::{Certainty, QuestionLayout, TableQuestion, as_choices, unplaced};
 use super::ranks::are_rankings;
 use super::survey::ElectionTable;
-use super::ticks::{are_ticks, may_be_motion};
+use super::ticks::{are_ticks, has_signs, may_be_motion};
 use crate::fault::{FileFault, listed, quoted};
 use crate::names::title;
 use crate::{CellContent, ReadFlag};
@@ -158,6 +158,10 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
             "; if the columns with yes and no are candidates, add --cells approvals",
             Some(vec![ReadFlag::Cells(CellContent::Approvals)]),
         ),
+        (_, _) if columns.len() > 1 && table.options.is_for_approval => {
+            let approvals = [ReadFlag::Cells(CellContent::Approvals)];
+            ("", Some(as_choices(&columns).chain(approvals).collect()))
+        }
         (_, true) => (
             "; if they are the choices of one ballot, name each with --choice, the best first",
             Some(as_choices(&columns).collect()),
@@ -173,5 +177,7 @@ fn most_certain(table: &ElectionTable<'_>, all: &[TableQuestion]) -> Result<usiz
             .iter()
             .map(|(at, _)| ReadFlag::Question((at + 1).to_string())),
     );
+    let marked = columns.iter().filter(|column| has_signs(column));
+    let fault = fault.or_any(marked.map(|column| ReadFlag::Candidate(column.reference())));
     Err(joined.into_iter().fold(fault, FileFault::or))
 }

@@ -5,7 +5,7 @@ use aegis_spreadsheets::SheetRow;
 
 use super::column::{Column, ColumnRole};
 use super::form::FormProgram;
-use super::heading::has_word;
+use super::heading::{has_word, numbered};
 use super::questions::TableQuestion;
 use super::survey::ElectionTable;
 use crate::ReadFlag;
@@ -97,7 +97,8 @@ impl VoterColumns {
             weights.extend(others.clone().filter(|column| looks_like_weights(column)));
         }
         if let Some(column) = others.next().filter(|_| weights.is_empty()) {
-            let flags = [ReadFlag::Weights, ReadFlag::Ignore].map(|flag| flag(column.reference()));
+            let flags = [ReadFlag::Weights, ReadFlag::Ignore, ReadFlag::Candidate];
+            let flags = flags.map(|flag| flag(column.reference()));
             let column = quoted(&column.label());
             return Err(FileFault::UnclearWeights { column }
                 .or_any(flags)
@@ -129,7 +130,10 @@ impl VoterColumns {
     /// The voters of a row.
     pub(super) fn of(&self, row: &SheetRow) -> Result<Weight, FileFault> {
         let heads = match self.counts.filter(|at| *at < row.width()) {
-            Some(at) => heads(row.cell(at))?,
+            Some(at) => heads(row.cell(at)).map_err(|fault| {
+                let flags = [ReadFlag::Candidate, ReadFlag::Ignore];
+                fault.or_any(flags.map(|flag| flag(numbered(at))))
+            })?,
             None => 1,
         };
         let Some(WeightColumn { at, what, mark }) = &self.weights else {

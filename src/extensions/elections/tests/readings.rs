@@ -109,11 +109,20 @@ fn best(election: &Election, renamed: &str) -> [BTreeSet<String>; 2] {
 /// Every word in a string of the reader's source, so that a new list is tested too.
 fn known_words() -> Vec<String> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let files = std::fs::read_dir(folder.join("table"))
-        .unwrap()
-        .map(|it| it.unwrap().path());
+    let mut paths = Vec::from(
+        [
+            "table",
+            "../spreadsheets/headings.rs",
+            "../spreadsheets/words.rs",
+        ]
+        .map(|it| folder.join(it)),
+    );
     let mut words = BTreeSet::new();
-    for file in files.chain([folder.join("../spreadsheets/headings.rs")]) {
+    while let Some(file) = paths.pop() {
+        if let Ok(entries) = file.read_dir() {
+            paths.extend(entries.map(|it| it.unwrap().path()));
+            continue;
+        }
         let source = std::fs::read_to_string(file)
             .unwrap()
             .replace("\\\"", "")
@@ -335,4 +344,92 @@ fn only_empty_cells_are_dropped_from_a_long_row() {
     let table = format!("Ann,Ben\n2,1\n1,2{}", ",".repeat(2_000_000));
     assert_eq!(ballots(&table), "1 Ann>Ben, 1 Ben>Ann");
     assert!(refusal(&(table + "3")).starts_with("line 3: this row has more than"));
+}
+
+/// Returns the ballots of the default reading, or else those of each reading that the refusal offers.
+fn readings(table: &str, options: &ReadOptions) -> Result<String, Vec<String>> {
+    let read = |flags: &[ReadFlag]| {
+        parse(table.into(), &options.with(flags).unwrap()).map(|it| shown(&it))
+    };
+    read(&[]).map_err(|refusal| {
+        Vec::from_iter(refusal.readings.iter().map(|it| read(&it.flags).unwrap()))
+    })
+}
+
+#[test]
+fn a_question_that_names_one_column_is_never_counted_as_a_candidate_unasked() {
+    for (yes, no) in [("1", "0"), ("1", "2"), ("Yes", "No"), ("For", "Against")] {
+        for heading in ["Motion 1", "Budget"] {
+            for is_for_approval in [false, true] {
+                let table =
+                    format!("Name,{heading},Motion 2\na,{yes},{no}\nb,{no},{yes}\nc,{no},{yes}\n");
+                let options = ReadOptions {
+                    question: Some(heading.to_owned()),
+                    is_for_approval,
+                    ..ReadOptions::default()
+                };
+                let read = readings(&table, &options).unwrap_or_else(|all| all[0].clone());
+                let counts = BTreeSet::from_iter(read.split(", ").map(str::to_owned));
+                let expected = BTreeSet::from([format!("1 {yes}"), format!("2 {no}")]);
+                assert_eq!(counts, expected, "{table}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_times_say_which_answer_is_the_last() {
+    let last = [ReadFlag::Repeated(RepeatedVoters::Last)];
+    let last = ReadOptions::default().with(&last).unwrap();
+    let count = |[(top, first), (bottom, second)]: [(&str, &str); 2]| {
+        let rows = format!("{top},a@x.org,{first}\n{bottom},a@x.org,{second}\n");
+        readings(&format!("Timestamp,Email,Chair?\n{rows}"), &last).unwrap()
+    };
+    for (earlier, later) in [
+        ("2026-12-31T23:59:00Z", "2027-01-01T00:01:00Z"),
+        (
+            "2027/03/04 9:05:00 AM GMT+1",
+            "2027/03/04 10:05:00 AM GMT+1",
+        ),
+        ("3/4/27 11:05:00 AM", "3/4/27 12:05:00 PM"),
+        ("3/4/2027 12:05 PM", "3/4/2027 1:05 PM"),
+        ("31.01.2027 10:00", "01.02.2027 10:00"),
+        ("1/31/2027 10:00", "2/1/2027 10:00"),
+    ] {
+        assert_eq!(count([(earlier, "Ann"), (later, "Ben")]), "1 Ben");
+        assert_eq!(count([(later, "Ben"), (earlier, "Ann")]), "1 Ben");
+    }
+    for (one, other) in [
+        ("1/2/2027 10:00", "2/1/2027 10:00"),
+        ("Jan 30 2027 10:00:00", "Feb 1 2027 10:00:00"),
+    ] {
+        assert_eq!(count([(one, "Ann"), (other, "Ben")]), "1 Ben");
+        assert_eq!(count([(other, "Ann"), (one, "Ben")]), "1 Ben");
+    }
+}
+
+#[test]
+fn a_refusal_of_approvals_offers_the_reading_that_the_voters_meant() {
+    let options = ReadOptions {
+        is_for_approval: true,
+        seats: Some(2),
+        ..ReadOptions::default()
+    };
+    let both = "Ann,Cy\nAnn,Cy\nBen,Cy";
+    for (headings, rows, meant) in [
+        ("Choice 1,Choice 2", both, "2 Ann=Cy, 1 Ben=Cy"),
+        ("Seat 1,Seat 2", both, "2 Ann=Cy, 1 Ben=Cy"),
+        ("Ann,Ben,Cy", "x,✓,x\nx,✓,✓", "1 Ben, 1 Ben=Cy"),
+        ("Ann,Ben,Why?", "x,,\n,x,x\n,,x", "1 Why?"),
+        ("Ann,Ben,Count", "1,,\n,,1\n,,1", "2 Count"),
+        (
+            "Ann,Ben,Weight room",
+            "1,0,0\n0,1,1\n0,0,1",
+            "1 Weight room",
+        ),
+    ] {
+        let read = readings(&format!("{headings}\n{rows}\n"), &options);
+        let offers = read.expect_err(headings);
+        assert!(offers.iter().any(|it| it.contains(meant)), "{offers:?}");
+    }
 }

@@ -48,7 +48,8 @@ impl<'t> ElectionTable<'t> {
         );
         let source = TableRows::find(sheet, options)?;
         // A single column with lists like `Ann;Bob;` looks like a title above several columns.
-        let has_title = !source.title.is_empty();
+        let has_title = !source.title.is_empty()
+            && (options.headings.is_none() || source.head.rows.iter().all(|it| it.filled() < 2));
         if let Some(undivided) = sheet
             .undivided()
             .filter(|_| has_title && sheet.separator().is_some())
