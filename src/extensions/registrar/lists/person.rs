@@ -28,6 +28,9 @@ pub struct ListedPerson {
     /// The id as the list has it, usually without its space.
     #[serde(skip)]
     pub(super) id: Option<AgentId>,
+    /// The digest of the member's number or user name.
+    #[serde(skip)]
+    account: Option<Digest>,
     /// The cells of all columns. A string for each would take many times the list's size.
     #[serde(skip)]
     cells: String,
@@ -67,6 +70,11 @@ impl ListedPerson {
         }
         let id = cell(Meaning::Id).map(id).transpose()?;
         name::check(name, is_encoding_guessed)?;
+        let account = columns
+            .iter()
+            .find(|it| it.kind == Some(HeadingKind::Account));
+        let account = account.map(|it| row.cell(it.at));
+        let account = account.filter(|cell| cell.contains(char::is_alphanumeric));
         let mut cells = String::new();
         for cell in row.cells().take(columns.len()) {
             cells.push_str(cell);
@@ -78,6 +86,7 @@ impl ListedPerson {
             mail: mail.map(str::to_owned),
             weight: cell(Meaning::Weight).map(weight).transpose()?,
             id,
+            account: account.map(|cell| Digest::of(cell.to_lowercase())),
             cells,
         })
     }
@@ -91,6 +100,11 @@ impl ListedPerson {
     pub(super) fn identity(&self) -> (String, Digest) {
         let RowFingerprint { row, mail } = self.fingerprint();
         (loosely(&self.name), mail.unwrap_or(row))
+    }
+
+    /// The same for a member with several addresses. The name belongs to it, since a family can share a number.
+    pub(super) fn membership(&self) -> Option<(String, Digest)> {
+        self.account.map(|account| (loosely(&self.name), account))
     }
 
     #[must_use]

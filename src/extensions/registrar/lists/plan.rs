@@ -333,9 +333,10 @@ impl<'m> RowMatcher<'m> {
         let is_new = |found: &RowMatch| matches!(found, Ok((RowStep::Invite, _)));
         let mut rows = Vec::from_iter(self.people.iter().zip(&mut self.matches));
         rows.sort_by_key(|(_, found)| is_new(found));
-        let mut seen = RepeatedPeople::default();
+        let (mut members, mut seen) = (RepeatedPeople::default(), RepeatedPeople::default());
         for (person, found) in rows {
-            if let Some((first, _)) = seen.add(person.line, [Some(person.identity())])
+            let member = members.add(person.line, [person.membership()]);
+            if let Some((first, _)) = member.or(seen.add(person.line, [Some(person.identity())]))
                 && is_new(found)
             {
                 *found = Err(RowFault::RepeatedPerson(first));

@@ -163,6 +163,19 @@ fn a_second_answer_to_a_form_gives_no_second_id() {
 }
 
 #[test]
+fn a_member_with_two_addresses_gets_one_invitation() {
+    for (rows, refused) in [
+        ("7,Dora Elm,d@x.org\n7,Dora Elm,dora@y.org", 1),
+        ("7,Dora Elm,d@x.org\n8,Dora Elm,dora@y.org", 0),
+        ("-,Dora Elm,d@x.org\n-,Dora Elm,dora@y.org", 0),
+        ("7,Dora Elm,d@x.org\n7,Eli Elm,d@x.org", 0),
+    ] {
+        let steps = steps(&plan(format!("Member number,Name,Email\n{rows}\n")));
+        assert_eq!(steps.matches("refused 3").count(), refused, "{rows}");
+    }
+}
+
+#[test]
 fn an_anonymous_form_can_ask_for_the_name() {
     let rows = plan(include_str!(
         "../../../../tests/data/tables/members-own-question.csv"
