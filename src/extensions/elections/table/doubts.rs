@@ -51,7 +51,7 @@ fn unordered_choices(
     })
 }
 
-/// `--question` with a candidate's name can choose among questions. But the column can also be a motion with 1 and 0.
+/// If `--question` names one column, the user can mean that column alone, or the question in which it is a candidate.
 fn named_column(
     table: &ElectionTable<'_>,
     reading: &ChosenReading,

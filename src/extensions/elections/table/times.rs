@@ -47,21 +47,23 @@ pub(super) fn sort(
     Ok(())
 }
 
-/// Reads a time like `3/4/27 1:05 PM` with the month first, and with the day first.
+/// Reads a time like `3/4/27 1:05 PM` with the month first, and with the day first. Returns `None` if it has an unknown word, which
+/// can be a month or mean "afternoon".
 fn moments(cell: &str) -> Option<[Moment; 2]> {
-    let has_month_name = cell.split_once(':')?.0.matches(char::is_alphabetic).count() > 1;
+    let letters = String::from_iter(cell.matches(char::is_alphabetic)).to_lowercase();
     let numbers = cell.split(|it: char| !it.is_ascii_digit());
     let mut numbers = numbers.filter_map(|it| it.parse::<u32>().ok());
     let [a, b, c, hour, minute, second] = std::array::from_fn(|_| numbers.next());
     let (a, b, c, minute, second) = (a?, b?, c?, minute?, second.unwrap_or(0));
-    let hour = match cell.to_ascii_lowercase() {
-        text if text.contains("pm") => hour? % 12 + 12,
-        text if text.contains("am") => hour? % 12,
-        _ => hour?,
+    let hour = match letters.trim_end_matches("gmt").trim_end_matches("utc") {
+        "pm" => hour? % 12 + 12,
+        "am" => hour? % 12,
+        "" | "t" | "z" | "tz" => hour?,
+        _ => return None,
     };
     let dates = match a > 31 {
         true => [[a, b, c]; 2],
         false => [[c, a, b], [c, b, a]],
     };
-    (!has_month_name).then(|| dates.map(|[y, m, d]| [y, m, d, hour, minute, second]))
+    Some(dates.map(|[y, m, d]| [y, m, d, hour, minute, second]))
 }

@@ -102,7 +102,7 @@ impl ListedPerson {
         (loosely(&self.name), mail.unwrap_or(row))
     }
 
-    /// The same for a member with several addresses. The name belongs to it, since a family can share a number.
+    /// Identifies a member by name and number, whatever the mail address. The number is not enough, since a family can share one.
     pub(super) fn membership(&self) -> Option<(String, Digest)> {
         self.account.map(|account| (loosely(&self.name), account))
     }
