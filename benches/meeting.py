@@ -14,6 +14,7 @@ import datetime
 import html
 import http.client
 import json
+import pathlib
 import random
 import re
 import resource
@@ -21,15 +22,46 @@ import statistics
 import sys
 import time
 from typing import Any
+from urllib.request import Request, urlopen
 
-from casting import aegis
+from casting import BASE, aegis
 from cluster import Cluster, default_binary, state_of_things, table, temporary_cluster, wait_for
-from pages import Space
 
-from aegis_ledger import Client, Proposal
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "clients/python"))
+from aegis_ledger import Client, Proposal  # noqa: E402
+from aegis_ledger.signing import Key, sha256  # noqa: E402
 
 PORT = 25903
 RUN_S_MAX = 300
+BATCH_MAX = 256
+
+
+class Space:
+    """A private space with members, as its owner sees it."""
+
+    def __init__(self, cluster: Cluster, size: int) -> None:
+        self.url, self.token = cluster.urls[0], (cluster.data / "operator/admin.token").read_text().strip()
+        self.post("/spaces", {"space": "club", "public": False})
+        self.keys: dict[str, Key] = {}
+        for first in range(0, size, BATCH_MAX):
+            keys = {f"Member {number}": Key.generate() for number in range(first, min(size, first + BATCH_MAX))}
+            agents = [{"space": "club", "name": it, "type": "human", "public_key": keys[it].jwk} for it in keys]
+            results = self.post("/agents/batch", {"agents": agents})["results"]
+            self.keys.update(zip((result["agent_id"] for result in results), keys.values()))
+        self.owner, self.member = list(self.keys)[:2]
+        self.post(f"/agents/{self.owner}/role", {"role": "owner"})
+        self.genesis, key = (cluster.data / "genesis.json").read_text(), self.keys[self.owner]
+        self.client = Client(self.url, self.owner, key, genesis=self.genesis, token=self.token, timeout_s=300)
+
+    def post(self, path: str, body: object) -> Any:
+        headers = {"Authorization": f"Bearer {self.token}", "Content-Type": "application/json"}
+        with urlopen(Request(self.url + BASE + path, json.dumps(body).encode(), headers)) as answer:
+            return json.loads(answer.read() or "null")
+
+    def cookie_of(self, agent: str, origin: str) -> str:
+        now = int(time.time())
+        claims = {"aud": sha256(self.genesis), "sub": agent, "iat": now, "exp": now + 3600, "origin": origin}
+        return f"aegis-read={self.keys[agent].sign('aegis-read+jws', claims)}"
 
 
 class Meeting:
@@ -39,7 +71,7 @@ class Meeting:
         policy = json.loads(aegis(cluster, "policy", "show", "significant", "--output", "json"))
         path = cluster.data / "policy.json"
         path.write_text(json.dumps({**policy, "version": 2, "appeal_window_s": 0, "implementation_delay_s": 0}))
-        aegis(cluster, "act", "install-policy", path)
+        aegis(cluster, "policy", "install", path)
         self.space = Space(cluster, size)
         self.chair = self.space.client
         self.adopt_rules()
