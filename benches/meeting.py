@@ -129,7 +129,9 @@ class Phone:
             if time.time() > end:
                 raise TimeoutError(f"the page never said {words!r}")
             time.sleep(int(attribute(part, "pause")) / 1_000)
-            part = self.get(attribute(part, "live") + attribute(part, "version"))
+            # The chair's page has no feed.
+            feed = attribute(part, "live")
+            part = self.get(feed + attribute(part, "version") if feed else self.address)
             if attribute(part, "stage") != attribute(page, "stage"):
                 page = part = self.get(self.address)
         return time.time()
