@@ -48,6 +48,7 @@ impl Review<'_> {
             }
         }
         recovery::trust_right_clocks(cluster);
+        let mut is_restored = false;
         recovery::require(cluster, |cluster| match self.recovers(cluster) {
             Err(why) if !cluster.invariants.trusts_raft() => {
                 cluster.note(
@@ -56,6 +57,7 @@ impl Review<'_> {
                 );
                 self.await_clients(cluster);
                 recovery::restore_after_liar(cluster);
+                is_restored = true;
                 self.disturbances.push(0..cluster.now_ms());
 
                 self.recovers(cluster)
@@ -66,7 +68,7 @@ impl Review<'_> {
             recovery::check_doctor(cluster);
         }
         if let Some(rotation) = self.rotation {
-            rotation.review(cluster);
+            rotation.review(cluster, is_restored);
         }
         if let Some(deletions) = &mut self.deletions {
             deletions.review(cluster);

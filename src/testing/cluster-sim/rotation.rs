@@ -92,8 +92,8 @@ impl Rotation {
     }
 
     /// The seats sign with the same key, without the liar. Only a key that some seat never had may be locked, and an alarm
-    /// must say so.
-    pub fn review(&self, cluster: &mut Cluster) {
+    /// must say so. After a restore the seats make a new key, since snapshots have no shares.
+    pub fn review(&self, cluster: &mut Cluster, is_restored: bool) {
         let via = cluster.running()[0];
         let subject = certified_subject(cluster, via);
         let path = format!("/proposals/{subject}/signature");
@@ -103,6 +103,7 @@ impl Rotation {
             let signature = cluster.get_stale(via, &path);
             let is_signed = signature.is_some_and(|it| it.body["status"] == "signed");
             let is_kept = match &self.shared_key {
+                Some(_) if is_restored => is_signed,
                 Some(key) => is_signed && cluster.get(via, KEYS).body == *key,
                 None => is_signed || cluster.alarm(via, "signing_key_at_risk").is_some(),
             };

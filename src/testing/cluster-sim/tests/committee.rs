@@ -131,7 +131,7 @@ fn a_seat_that_is_lost_during_a_rotation_does_not_lock_the_signing_key() {
     cluster.run_for(seconds(35));
     cluster.kill(WITNESS);
     assert!(rotation.swap(&mut cluster, 1));
-    rotation.review(&mut cluster);
+    rotation.review(&mut cluster, false);
 
     cluster.start(WITNESS);
     cluster.until("all seats have new shares", |it| {
