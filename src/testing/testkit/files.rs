@@ -7,24 +7,25 @@ use std::path::{Path, PathBuf};
 use memchr::memmem;
 
 const ZSTD_MAGIC: [u8; 4] = [0x28, 0xb5, 0x2f, 0xfd];
+const ATTEMPTS: usize = 100;
 
 /// Returns the paths of the files at or below `path` that contain a text, one on each line.
 pub fn files_with(path: &Path, text: &str) -> String {
     let has_text = |bytes: &[u8]| memmem::find(bytes, text.as_bytes()).is_some();
-    let is_found = |file: &PathBuf| {
-        let content = unless_deleted(fs::read(file)).unwrap_or_default();
-        has_text(&content) || has_text(&decompress(&content))
-    };
-    let found = files(path).into_iter().filter(is_found);
-    found.map(|file| format!("{}\n", file.display())).collect()
+    let found = files(path)
+        .into_iter()
+        .filter(|(_, content)| has_text(content) || has_text(&decompress(content)));
+    found
+        .map(|(file, _)| format!("{}\n", file.display()))
+        .collect()
 }
 
 /// Returns the compressed parts of the files at or below `path` in clear.
 pub fn decompressed(path: &Path) -> Vec<u8> {
-    let contents = files(path)
-        .into_iter()
-        .filter_map(|file| unless_deleted(fs::read(file)));
-    contents.flat_map(|content| decompress(&content)).collect()
+    let files = files(path).into_iter();
+    files
+        .flat_map(|(_, content)| decompress(&content))
+        .collect()
 }
 
 /// The blocks of table files and the chunks of snapshots are whole frames.
@@ -38,20 +39,27 @@ fn decompress(content: &[u8]) -> Vec<u8> {
     clear
 }
 
-fn files(path: &Path) -> Vec<PathBuf> {
-    if !path.is_dir() {
-        return Vec::from_iter(path.is_file().then(|| path.to_owned()));
+/// Reads everything again if a file disappears meanwhile: a compaction may have moved its content to a new file.
+fn files(path: &Path) -> Vec<(PathBuf, Vec<u8>)> {
+    for _ in 0..ATTEMPTS {
+        let mut files = Vec::new();
+        match read_into(&mut files, path) {
+            Ok(()) => return files,
+            Err(_) if !path.exists() => return Vec::new(),
+            Err(error) => assert_eq!(error.kind(), ErrorKind::NotFound, "{path:?}: {error}"),
+        }
     }
-    let entries = unless_deleted(fs::read_dir(path)).into_iter().flatten();
-    entries
-        .flat_map(|entry| files(&entry.unwrap().path()))
-        .collect()
+    panic!("files keep disappearing from {path:?}");
 }
 
-/// A running node may delete files at any time.
-fn unless_deleted<T>(read: io::Result<T>) -> Option<T> {
-    match read {
-        Err(error) if error.kind() == ErrorKind::NotFound => None,
-        read => Some(read.unwrap()),
+fn read_into(files: &mut Vec<(PathBuf, Vec<u8>)>, path: &Path) -> io::Result<()> {
+    let kind = fs::metadata(path)?;
+    if kind.is_dir() {
+        for entry in fs::read_dir(path)? {
+            read_into(files, &entry?.path())?;
+        }
+    } else if kind.is_file() {
+        files.push((path.to_owned(), fs::read(path)?));
     }
+    Ok(())
 }
