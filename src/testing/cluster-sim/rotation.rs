@@ -53,6 +53,10 @@ impl Rotation {
         }
     }
 
+    pub const fn has_shared_key(&self) -> bool {
+        self.shared_key.is_some()
+    }
+
     /// Lets the agents approve the new key.
     pub fn vote(&self, cluster: &mut Cluster, via: u64) {
         if !self.is_swapped {
@@ -103,7 +107,9 @@ impl Rotation {
             let signature = cluster.get_stale(via, &path);
             let is_signed = signature.is_some_and(|it| it.body["status"] == "signed");
             let is_kept = match &self.shared_key {
-                Some(_) if is_restored => is_signed,
+                Some(old) if is_restored => {
+                    is_signed && cluster.get(via, KEYS).body["keys"][0] != old["keys"][0]
+                }
                 Some(key) => is_signed && cluster.get(via, KEYS).body == *key,
                 None => is_signed || cluster.alarm(via, "signing_key_at_risk").is_some(),
             };

@@ -141,6 +141,20 @@ fn a_seat_that_is_lost_during_a_rotation_does_not_lock_the_signing_key() {
 }
 
 #[test]
+fn a_restore_after_a_rotation_gives_a_new_signing_key() {
+    let mut cluster = begun(Cluster::with_committee());
+    let mut rotation = Rotation::propose(&mut cluster, 2);
+    rotation.want_key(&mut cluster, 1);
+    cluster.run_for(seconds(3));
+    rotation.finish(&mut cluster, 1);
+    assert!(rotation.has_shared_key());
+    rotation.review(&mut cluster, false);
+
+    cluster.restore_in_place("restore --from-nodes");
+    rotation.review(&mut cluster, true);
+}
+
+#[test]
 fn a_replacement_does_not_recommend_a_proposal_for_its_title() {
     let mut cluster = begun(Cluster::with_committee());
     let other_key = cluster.cli_json("committee rotate-key node-2 --out other.pem");
