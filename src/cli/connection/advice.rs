@@ -180,6 +180,8 @@ fn how_to_reach(tried: &[(String, String)]) -> &'static str {
     } else if says("not valid for name") {
         "the node's certificate is for another name or address: use that one in --endpoint, or make a certificate for \
          this one with `aegis init --renew ID --host HOST`"
+    } else if says("certificate expired") || says("certificate not valid yet") {
+        "check this machine's clock; if it is right, make a new certificate for the node with `aegis init --renew ID`"
     } else if says("certificate") {
         "name the authority that signed the nodes' certificates with --ca-file or AEGIS_CA_FILE: the file ca.pem that \
          `aegis init` created"
@@ -218,6 +220,14 @@ mod tests {
             (
                 "invalid peer certificate: certificate not valid for name \"10.0.1.2\"",
                 "aegis init --renew ID --host HOST",
+            ),
+            (
+                "invalid peer certificate: certificate expired: verification time 1799027476 (UNIX)",
+                "`aegis init --renew ID`",
+            ),
+            (
+                "invalid peer certificate: certificate not valid yet: verification time 1799027476 (UNIX)",
+                "this machine's clock",
             ),
             ("invalid peer certificate: UnknownIssuer", "--ca-file"),
             ("Connection refused", "--endpoint"),
