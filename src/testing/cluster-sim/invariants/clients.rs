@@ -31,7 +31,7 @@ impl ClientHistory {
             Fact::Foreseen {
                 proposal,
                 is_approved,
-            } if trusts_raft => {
+            } => {
                 self.foreseen.insert(proposal.clone(), *is_approved);
             }
             Fact::Read {
