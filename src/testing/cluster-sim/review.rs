@@ -212,13 +212,12 @@ fn check_count(
         .voting
         .as_ref()
         .is_some_and(|it| it.electorate_size == CLUB_ELECTORS);
-    // A fork can drop the writes from which the outcome was foreseen, and give the id to another proposal.
     let foreseen = cluster
         .invariants
         .clients
         .foreseen
         .get(&proposal)
-        .filter(|_| statement.round == 1 && cluster.invariants.trusts_raft());
+        .filter(|_| statement.round == 1);
     let is_secret = listed.iter().any(|it| it.choice.is_none());
     let mut certified = cluster.invariants.signatures.certified.iter();
     let is_repeated =

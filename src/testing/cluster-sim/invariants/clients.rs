@@ -25,13 +25,15 @@ impl ClientHistory {
         match fact {
             Fact::Proposed { title, proposal } => {
                 self.proposals.insert(title.clone(), proposal.clone());
+                // A fork can give the id of a lost proposal to another one.
+                self.foreseen.remove(proposal);
             }
             Fact::Casting(ballot) => self.sent.push((clock_ms, ballot.clone())),
             Fact::Cast(ballot) => self.acknowledged.push(ballot.clone()),
             Fact::Foreseen {
                 proposal,
                 is_approved,
-            } => {
+            } if trusts_raft => {
                 self.foreseen.insert(proposal.clone(), *is_approved);
             }
             Fact::Read {
