@@ -114,6 +114,14 @@ types: ## Write clients/js/types from the JavaScript client
 reference: deps ## Write the reference of commands, events and errors in docs/reference
 	scripts/cargo test $(DEV) --lib -- --ignored write_the_reference
 
+.PHONY: histories
+histories: deps ## Record logs of the newest level from the ledger's tests, for the release COMMIT=<commit>
+	@[ -n "$(COMMIT)" ] || { echo 'usage: make histories COMMIT=<commit>' >&2; exit 2; }
+	export AEGIS_RECORDED_LOGS=$$(mktemp -d) AEGIS_HISTORIES="$(CURDIR)/tests/data/released/$(COMMIT)/histories.postcard"; \
+	trap 'rm -r "$$AEGIS_RECORDED_LOGS"' EXIT; \
+	scripts/cargo test $(DEV) --test ledger; \
+	scripts/cargo test $(DEV) --test ledger -- --ignored --nocapture write_the_histories
+
 .PHONY: bundles
 bundles: ## Write src/extensions/web/bundles from the scripts of the pages and the JavaScript client
 	@scripts/deps node_modules
@@ -190,7 +198,7 @@ soak: deps ## Simulate 2000 committees and 1000 whole clusters, or SEEDS of each
 .PHONY: life
 life: release ## As root, run a cluster with all features and faults for MINUTES (default 60); SEED repeats a run
 	@scripts/deps faketime iptables kill ssh xz
-	older=$$(scripts/older-binary 8fd6057); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
+	older=$$(scripts/older-binary bd287e7); AEGIS_OLDER_BINARY=$$older AEGIS_TEST_BINARY="$(RELEASE)" \
 	    AEGIS_LIFE_MINUTES=$(or $(MINUTES),60) AEGIS_LIFE_SEED=$(or $(SEED),$$RANDOM) \
 	    scripts/cargo test $(DEV) --test cluster -- life:: --nocapture
 

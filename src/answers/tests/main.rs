@@ -103,9 +103,11 @@ fn losses(at: &str, read: &Value, written: Option<&Value>) -> Vec<String> {
     }
 }
 
-/// A file is named after its path and query, with `_` for `/`, `?` and `=`.
+/// A file is named after its path and query, with `_` for `/`, `?`, `=` and `&`.
 fn is_answer_of(template: &str, file_stem: &str) -> bool {
-    let name = file_stem.trim_end_matches("_limit_1000");
+    let name = file_stem
+        .trim_end_matches("_limit_1000")
+        .trim_end_matches("_outcome_approved");
     let template = template.trim_start_matches('/').replace('/', "_");
     let template = template.replace("{name}", "{id}");
     let Some((before, after)) = template.split_once("{id}") else {

@@ -34,6 +34,7 @@ macro_rules! variants {
 mod restored;
 
 // The programs name many items without using them, and never change, so they cannot follow new lints.
+#[rustfmt::skip]
 #[allow(unused, clippy::print_stdout, clippy::all)]
 #[path = "../../../tests/data/released"]
 mod programs {
@@ -41,4 +42,6 @@ mod programs {
     mod v0_4_0;
     #[path = "8fd6057/program.rs"]
     mod v0_5_0;
+    #[path = "bd287e7/program.rs"]
+    mod v0_6_0;
 }

@@ -262,3 +262,18 @@ fn raising_the_level_creates_summaries_of_all_agents() {
         world.restart();
     }
 }
+
+#[test]
+fn more_than_100_findings_of_one_kind_have_one_event() {
+    for (voters, summaries) in [(100, 0), (101, 1)] {
+        let mut world = crowd(voters);
+        let no = world.propose();
+        all_agree(&mut world, no, 1..=voters);
+        world.settle();
+        let found = world
+            .events
+            .iter()
+            .filter(|it| matches!(it, EventKind::HabitsFound { .. }));
+        assert_eq!(found.count(), summaries, "{voters}");
+    }
+}

@@ -4,30 +4,12 @@
 use aegis_ledger::*;
 use aegis_testkit::*;
 use proptest::prelude::*;
-use serde::Deserialize;
 use serde_json::json;
 
 use crate::driver::check;
 use crate::random_acts::*;
+use crate::recorded::{ReleasedHistory, decoded};
 use crate::replay::*;
-
-/// A log as (timestamp, entry).
-type EncodedLog = Vec<(u64, Vec<u8>)>;
-
-/// A history that a released version has played.
-#[derive(Deserialize)]
-struct ReleasedHistory {
-    /// The test that has produced the log.
-    name: String,
-    genesis: Vec<u8>,
-    /// The level at the end of the log.
-    level: u32,
-    log: EncodedLog,
-    /// The digest of the tables at the end of the log.
-    state: [u8; 32],
-    /// The digest of all answers and changes.
-    trace: [u8; 32],
-}
 
 /// Reads the histories of a release that stored the size of the committee in place of a genesis document.
 fn random_histories(level: Level, file: &[u8]) -> Vec<ReleasedHistory> {
@@ -46,10 +28,9 @@ fn random_histories(level: Level, file: &[u8]) -> Vec<ReleasedHistory> {
 fn assert_same_bytes(histories: Vec<ReleasedHistory>) {
     assert!(!histories.is_empty());
     for (index, history) in histories.into_iter().enumerate() {
-        let entries = history.log.into_iter();
-        let log = entries.map(|(stamp, entry)| (stamp, Entry::decode(&entry).unwrap()));
+        let log = decoded(&history.log);
         let genesis = Genesis::parse(history.genesis).unwrap();
-        let replayed = replay(&genesis, &log.collect(), 7, ReplayInterruption::Restart);
+        let replayed = replay(&genesis, &log, 7, ReplayInterruption::Restart);
         let name = format!("history {index} ({})", history.name);
         assert_eq!(
             replayed.tables.digest().as_bytes(),
@@ -100,6 +81,14 @@ fn released_histories_of_level_7_produce_the_same_bytes() {
     let file = include_bytes!("../../../tests/data/released/8fd6057/histories.postcard");
     let histories: Vec<ReleasedHistory> = postcard::from_bytes(file).unwrap();
     assert!(histories.iter().all(|history| history.level == 7));
+    assert_same_bytes(histories);
+}
+
+#[test]
+fn released_histories_of_level_8_produce_the_same_bytes() {
+    let file = include_bytes!("../../../tests/data/released/bd287e7/histories.postcard");
+    let histories: Vec<ReleasedHistory> = postcard::from_bytes(file).unwrap();
+    assert!(histories.iter().all(|history| history.level == 8));
     assert_same_bytes(histories);
 }
 

@@ -92,6 +92,17 @@ pub fn replay(
     batch: usize,
     between: ReplayInterruption,
 ) -> ReplayResult {
+    replay_observed(genesis, log, batch, between, |_| ())
+}
+
+/// Like [`replay`], and passes the result of each entry to `observe` before it is stored.
+pub fn replay_observed(
+    genesis: &Genesis,
+    log: &Log,
+    batch: usize,
+    between: ReplayInterruption,
+    mut observe: impl FnMut(&mut AppliedEntry),
+) -> ReplayResult {
     let mut tables = Tables::default();
     let mut ledger = Ledger::load(&tables, genesis).unwrap();
     let (mut answers, mut events) = (Vec::new(), Vec::new());
@@ -112,7 +123,7 @@ pub fn replay(
                 ledger = Ledger::load(&tables, genesis).unwrap();
                 pending = BatchTables::over(&tables);
             }
-            let applied = ledger
+            let mut applied = ledger
                 .apply_prepared(
                     &pending,
                     LogIndex(index),
@@ -121,6 +132,7 @@ pub fn replay(
                     &prepared,
                 )
                 .unwrap();
+            observe(&mut applied);
             trace = traced(trace, &applied);
             pending.add(applied.changes);
             answers.push(applied.answer);

@@ -436,3 +436,21 @@ fn the_ids_of_the_format_page_are_right() {
     let id = decisions_signer_id(cluster);
     assert!(page.contains(&format!("| id of `decisions` | `{id}` |")));
 }
+
+#[test]
+fn a_body_is_asked_once_about_a_vote_of_its_parent() {
+    let kind = SignerKind::Ballot(BallotSettings {
+        parent: Digest::of("parent"),
+        relay: id(REQUESTER),
+        secret: false,
+    });
+    let definition = SignerDefinition {
+        kind,
+        ..two_of_three()
+    };
+    let mut cluster = Signing::with_signer(definition.clone());
+    let document = body_vote(&cluster, &definition).to_string();
+    let mut ask = || cluster.world.propose_document(agent(REQUESTER), &document);
+    let proposal = ask().unwrap();
+    assert_eq!(ask(), Err(Refusal::AlreadyAsked { proposal }));
+}

@@ -16,6 +16,7 @@ mod keys;
 mod level;
 mod made_log;
 mod orders;
+mod recorder;
 pub mod rights;
 pub mod room;
 mod rules;
@@ -31,6 +32,7 @@ pub use keys::{ADMINISTRATOR, REGISTRAR, VALIDATOR, agent, id, jwk, secret, seed
 pub use level::{level_under_test, raising};
 pub use made_log::MadeLog;
 pub use orders::{inviting, spending, using, using_with_weight};
+pub use recorder::{EncodedLog, RecordedLog, folder_of_recorded_logs};
 pub use rules::{allocation, approvals, policy, ranking, standard};
 pub use statements::{
     attest, certificate, committee_of, registration_claims, sign_command, sign_vote, signed,

@@ -10,6 +10,7 @@ use aegis_ledger::*;
 use crate::genesis::genesis_with;
 use crate::keys::*;
 use crate::level::{level_under_test, raising};
+use crate::recorder::Recorder;
 use crate::statements::*;
 use crate::tables::{CountedTables, Tables};
 
@@ -29,6 +30,7 @@ pub struct World {
     pub answers: Vec<Answer>,
     /// The `seq` of all ballots.
     seq: Option<u64>,
+    recorder: Option<Recorder>,
 }
 
 /// Log entries with their times.
@@ -65,6 +67,7 @@ impl World {
     pub fn empty(genesis: Genesis) -> Self {
         Self {
             ledger: Ledger::load(&Tables::default(), &genesis).unwrap(),
+            recorder: Recorder::if_wanted(&genesis),
             genesis,
             tables: Tables::default(),
             index: 0,
@@ -121,6 +124,9 @@ impl World {
     pub fn apply(&mut self, entry: Entry) -> Answer {
         if let Some(log) = &mut self.log {
             log.push((self.now, entry.clone()));
+        }
+        if let Some(recorder) = &mut self.recorder {
+            recorder.add(self.now, &entry);
         }
         self.index += 1;
         let counted = CountedTables {
@@ -369,6 +375,7 @@ impl World {
             rows_read: 0,
             log: None,
             answers: Vec::new(),
+            recorder: self.recorder.clone(),
             ..*self
         }
     }

@@ -32,7 +32,9 @@ const THIRD: &str = "9009866";
 const FOURTH: &str = "f2c475c";
 /// The first release with meetings, departures, exports, deletions and the MCP proxy.
 const FIFTH: &str = "8fd6057";
-const COMMITS: [&str; 5] = [FIRST, SECOND, THIRD, FOURTH, FIFTH];
+/// The first release with backups in one file, and in which a majority of those present is more than half.
+const SIXTH: &str = "bd287e7";
+const COMMITS: [&str; 6] = [FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH];
 
 /// The folder with the data of a released version.
 struct Release(PathBuf);
@@ -101,6 +103,10 @@ impl Release {
         own.flatten()
     }
 
+    fn answer(&self, file: &str) -> Value {
+        serde_json::from_str(&self.read(&format!("answers/{file}"))).unwrap()
+    }
+
     /// The release's answers, each with its path below `/api/v1/consensus/`.
     fn answers(&self) -> Vec<(String, Value)> {
         let files = fs::read_dir(self.path("answers")).unwrap();
@@ -109,8 +115,8 @@ impl Release {
             .map(|name| {
                 let path = name.trim_end_matches(".json").replace('_', "/");
                 let path = path.replace("prop/", "prop_").replace("/limit/", "?limit=");
-                let answer = self.read(&format!("answers/{name}"));
-                (path, serde_json::from_str(&answer).unwrap())
+                let path = path.replace("/outcome/approved?", "?outcome=approved&");
+                (path, self.answer(&name))
             })
             .collect()
     }

@@ -9,6 +9,7 @@ use serde_json::json;
 
 use super::{assert_is, refuses, running, settings};
 use crate::foundings::{claims, found, sign};
+use crate::replay::restore_in_place;
 use crate::seats::{SeatWorld as _, Seats};
 
 fn last_call(room: &Room, no: ProposalNo) -> Option<LastCall> {
@@ -147,6 +148,69 @@ fn a_majority_of_those_present_counts_their_silence() {
     three.world.cast(3, no, Choice::For).unwrap();
     assert_eq!(room.close(no), Outcome::Rejected);
     assert_eq!(three.close(no), Outcome::Approved);
+}
+
+#[test]
+fn exactly_half_of_those_present_are_no_majority() {
+    let (mut room, mut seats, _) = with_secret_vote();
+    let [open, secret] = ["always", "secret"].map(|results| {
+        room.submit(
+            CHAIR,
+            results,
+            &settings(&json!({"majority": "present", "results": results})),
+        )
+        .unwrap()
+    });
+    room.begin(1..=6);
+    let assert_rejected = |room: &Room, no, version: &str| {
+        assert_eq!(room.world.status(no), Status::Rejected);
+        assert_eq!(room.world.result(no)["rules"]["tally_version"], version);
+    };
+    let half = ["for", "for", "for", "abstain", "against", "against"];
+
+    let mut with_proxy = room.again();
+    with_proxy.give_proxy(7, 1);
+    with_proxy.give_proxy(8, 1);
+    with_proxy.open(open);
+    with_proxy
+        .world
+        .administer(Ordered::RemoveAgent { agent: id(7) })
+        .unwrap();
+    with_proxy.cast(open, &half);
+    with_proxy.close(open);
+    assert_rejected(&with_proxy, open, "12");
+
+    room.decide(open, &half);
+    assert_rejected(&room, open, "11");
+
+    room.open(secret);
+    for (voter, answer) in (1..).zip(half) {
+        room.world.cast_secret(voter, secret, &[answer]).unwrap();
+    }
+    room.close(secret);
+    seats.work(&mut room.world);
+    room.world.recount_and_certify(secret);
+    assert_rejected(&room, secret, "13");
+}
+
+#[test]
+fn votes_outside_of_the_meeting_go_on_after_a_restore() {
+    let (mut room, mut seats, in_meeting) = with_secret_vote();
+    room.begin(1..=5);
+    room.open(in_meeting);
+    seats.work(&mut room.world);
+    let others = [
+        json!({}),
+        settings(&json!({"results": "secret"})),
+        settings(&json!({"hold_s": 60})),
+    ];
+    let others = others.map(|changes| room.world.propose_with(changes).unwrap());
+    room.world.sides(others[2], "fffff");
+    restore_in_place(&mut room.world);
+    room.world.certify_waiting();
+    seats.work(&mut room.world);
+    assert_eq!(room.world.status(in_meeting), Status::Cancelled);
+    assert_eq!(others.map(|no| room.world.status(no)), [Status::Voting; 3]);
 }
 
 #[test]

@@ -175,13 +175,14 @@ pub const RESTORE_OF_FOURTH: &[AllowedChange] = &[
     ),
 ];
 
-/// The fields that a restore also changes in the data of the fifth release.
+/// The fields that a restore also changes in the data of the fifth release, and of later ones.
 pub const RESTORE_OF_FIFTH: &[AllowedChange] = &[
     // The standing vote has another place in the list. Deletions wait for seven days again.
     (
         AllowedDifference::To(Value::is_string),
         &[
             "proposals/proposals/26/passing_since",
+            "proposals/proposals/31/passing_since",
             "erasures/erasures/0/due_at",
             "erasures/erasures/1/due_at",
             "spaces/cellar/deletion/due_at",

@@ -1,4 +1,4 @@
-//! Uses what is new in the data of the fifth release: meetings, departures, shared electorates, exports, deletions, a
+//! Uses what the data has from the fifth release on: meetings, departures, shared electorates, exports, deletions, a
 //! revoked SSH certificate, and the policies of the MCP proxy.
 
 use std::fs;
@@ -9,18 +9,28 @@ use jiff::SignedDuration;
 use serde_json::{Value, json};
 
 use super::running::ReleasedCluster;
-use super::{FIFTH, Release};
+use super::{FIFTH, Release, SIXTH};
 use crate::support::cluster::{aegis_ok, bin, eventually};
-
-const HELD_MEETING: &str = "5303375577a380f5b26226caca370c645a334e69d206ec41b7a0591639e5dbb4";
-const CALLED_MEETING: &str = "2dffbe541b96ada0fc4e605428719993fa8ad52a28a71499e053d7aca7b234cf";
 
 fn days(count: i64) -> SignedDuration {
     SignedDuration::from_hours(count * 24)
 }
 
-fn club_member(name: &str) -> String {
-    format!("b26f134933d51da0.{name}")
+impl Release {
+    fn club_member(&self, name: &str) -> String {
+        format!(
+            "{}.{name}",
+            self.answer("spaces_club.json")["id"].as_str().unwrap()
+        )
+    }
+
+    fn meeting_of(&self, proposal: &str) -> String {
+        let document = self.answer(&format!("proposals_{proposal}_document.json"));
+        document["metadata"]["aegis"]["meeting"]
+            .as_str()
+            .unwrap()
+            .to_owned()
+    }
 }
 
 impl ReleasedCluster {
@@ -85,11 +95,12 @@ impl ReleasedCluster {
 
     /// Ned's proxy for Lea was accepted, and Oli's for Max only offered. So only Ned's counts.
     fn hold_the_called_meeting(&self) {
-        let [ida, lea, max] = ["ida", "lea", "max"].map(club_member);
+        let [ida, lea, max] = ["ida", "lea", "max"].map(|name| self.release.club_member(name));
+        let meeting = self.release.meeting_of("prop_47");
         for member in [&ida, &lea, &max] {
-            self.run_as(member, &["act", "attend", CALLED_MEETING]);
+            self.run_as(member, &["act", "attend", &meeting]);
         }
-        self.run_as(&ida, &["act", "open-vote", CALLED_MEETING, "prop_47"]);
+        self.run_as(&ida, &["act", "open-vote", &meeting, "prop_47"]);
         for (member, answer) in [(&ida, "for"), (&lea, "for"), (&max, "against")] {
             self.vote(member, "prop_47", answer);
         }
@@ -97,9 +108,10 @@ impl ReleasedCluster {
     }
 
     async fn verify_minutes(&self) {
-        let url = self
-            .cluster
-            .url(1, &format!("/meetings/{HELD_MEETING}/bundle"));
+        let url = self.cluster.url(
+            1,
+            &format!("/meetings/{}/bundle", self.release.meeting_of("prop_44")),
+        );
         let minutes = self.cluster.http.get(url).send().await.unwrap();
         fs::write(
             self.cluster.data().join("minutes"),
@@ -118,13 +130,19 @@ impl ReleasedCluster {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn everything_that_falls_due_happens_at_the_newest_level() {
-    let mut released = ReleasedCluster::start(Release::of(FIFTH)).await;
+    for release in Release::since(FIFTH) {
+        let_everything_fall_due(release).await;
+    }
+}
+
+async fn let_everything_fall_due(release: Release) {
+    let mut released = ReleasedCluster::start(release).await;
     released.raise_to_the_newest_level().await;
     released.finish_secret_vote();
     released.assert_ssh_certificate_is_revoked();
     released.read_through_the_proxy();
     // Pia has delegated to Kim, and was removed.
-    released.vote(&club_member("kim"), "prop_39", "against");
+    released.vote(&released.release.club_member("kim"), "prop_39", "against");
     released.assert_proven("prop_39", "2 for, 1 against, 0 abstain make it approved");
 
     let (in_attic, in_cellar) = ("/proposals/prop_53/votes", "/proposals/prop_52");
@@ -152,61 +170,90 @@ async fn everything_that_falls_due_happens_at_the_newest_level() {
 
 #[test]
 fn released_minutes_and_exports_are_valid_offline() {
-    let release = Release::of(FIFTH);
-    let (minutes, genesis) = (release.path("minutes.json"), release.path("genesis.json"));
-    aegis_ok(&["verify", "--minutes", &minutes, "--genesis", &genesis]);
-    let folder = release.unpack("exports.tar.xz", &[]);
-    for space in ["attic", "club"] {
-        let export = format!("{}/exports/{space}", folder.path().display());
-        aegis_ok(&["verify", "--export", &export, "--genesis", &genesis]);
+    for release in Release::since(FIFTH) {
+        let (minutes, genesis) = (release.path("minutes.json"), release.path("genesis.json"));
+        aegis_ok(&["verify", "--minutes", &minutes, "--genesis", &genesis]);
+        let folder = release.unpack("exports.tar.xz", &[]);
+        for space in ["attic", "club"] {
+            let export = format!("{}/exports/{space}", folder.path().display());
+            aegis_ok(&["verify", "--export", &export, "--genesis", &genesis]);
+        }
     }
 }
 
 #[test]
 fn the_tools_in_a_released_policy_keep_their_digests() {
-    let release = Release::of(FIFTH);
-    let printed = Command::new(bin())
-        .args(["mcp", "proxy", "--print-policy", "--of", "ben", "--"])
-        .args(["jq", "--unbuffered", "-c", "-f", "proxy-server.jq"])
-        .current_dir(&release.0)
-        .output()
-        .unwrap();
-    let mut now: toml::Table = toml::from_slice(&printed.stdout).unwrap();
-    now.remove("withdraw_tool").unwrap();
-    assert_eq!(
-        now,
-        release.read("proxy-printed.toml").parse().unwrap(),
-        "{printed:?}"
-    );
+    for release in Release::since(FIFTH) {
+        let printed = Command::new(bin())
+            .args(["mcp", "proxy", "--print-policy", "--of", "ben", "--"])
+            .args(["jq", "--unbuffered", "-c", "-f", "proxy-server.jq"])
+            .current_dir(&release.0)
+            .output()
+            .unwrap();
+        let mut now: toml::Table = toml::from_slice(&printed.stdout).unwrap();
+        if release.is(FIFTH) {
+            now.remove("withdraw_tool").unwrap();
+        }
+        assert_eq!(
+            now,
+            release.read("proxy-printed.toml").parse().unwrap(),
+            "{printed:?}"
+        );
+    }
 }
 
 #[test]
 fn a_node_that_waits_for_its_files_keeps_its_keys() {
-    let release = Release::of(FIFTH);
-    let folder = release.unpack("nodes.tar.xz", &["c/waiting-node"]);
-    let node = format!("{}/c/waiting-node", folder.path().display());
-    assert_eq!(
-        aegis_ok(&["folder", "keys", "--dir", &node]),
-        release.read("node-keys.json")
-    );
+    for release in Release::since(FIFTH) {
+        let folder = release.unpack("nodes.tar.xz", &["c/waiting-node"]);
+        let node = format!("{}/c/waiting-node", folder.path().display());
+        assert_eq!(
+            aegis_ok(&["folder", "keys", "--dir", &node]),
+            release.read("node-keys.json")
+        );
+    }
 }
 
 #[test]
 fn nodes_that_are_created_from_a_released_backup_get_its_settings() {
-    let release = Release::of(FIFTH);
-    let folder = release.unpack("nodes.tar.xz", &["c/operator"]);
-    let (snapshot, operator) = (
-        release.path("state.snapshot"),
-        folder.path().join("c/operator"),
-    );
-    let mut restore = vec![
-        "restore",
-        &snapshot,
-        "--operator",
-        operator.to_str().unwrap(),
-    ];
-    restore.extend(["--host", "127.0.0.1"].repeat(4));
-    aegis_ok(&restore);
-    let settings = fs::read_to_string(folder.path().join("c/node-1/node.toml")).unwrap();
-    assert!(settings.contains("writes_per_minute = 60000"), "{settings}");
+    for release in Release::since(FIFTH) {
+        let folder = release.unpack("nodes.tar.xz", &["c/operator"]);
+        let (snapshot, operator) = (
+            release.path("state.snapshot"),
+            folder.path().join("c/operator"),
+        );
+        let mut restore = vec![
+            "restore",
+            &snapshot,
+            "--operator",
+            operator.to_str().unwrap(),
+        ];
+        restore.extend(["--host", "127.0.0.1"].repeat(4));
+        aegis_ok(&restore);
+        let settings = fs::read_to_string(folder.path().join("c/node-1/node.toml")).unwrap();
+        assert!(settings.contains("writes_per_minute = 60000"), "{settings}");
+    }
+}
+
+#[test]
+fn half_of_those_present_is_no_majority_and_a_later_candidate_can_win() {
+    for release in Release::since(SIXTH) {
+        let genesis = release.path("genesis.json");
+        for (bundle, result) in [
+            (
+                "half.bundle",
+                "2 for, 1 against, 1 abstain make it rejected",
+            ),
+            ("nomination.bundle", "4 ballots make it approved, green"),
+        ] {
+            let verified = aegis_ok(&[
+                "verify",
+                "--bundle",
+                &release.path(bundle),
+                "--genesis",
+                &genesis,
+            ]);
+            assert!(verified.contains(result), "{verified}");
+        }
+    }
 }

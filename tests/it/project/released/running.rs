@@ -15,7 +15,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use super::answers::{self, AllowedChange, RESTORE, RESTORE_OF_FIFTH, RESTORE_OF_FOURTH, TIME};
-use super::{FIFTH, FOURTH, Release, THIRD};
+use super::{FIFTH, FOURTH, Release, SIXTH, THIRD};
 use crate::operations::clocks::WrongClock;
 use crate::support::cluster::{Cluster, bin, eventually};
 
@@ -41,8 +41,7 @@ impl ReleasedCluster {
     /// Unpacks these files of the stopped cluster, or all if none are named.
     fn unpack(release: Release, files: &[&str], nodes: u8) -> Self {
         let folder = release.unpack("nodes.tar.xz", files);
-        let audit = release.read("answers/audit_limit_1000.json");
-        let audit: Value = serde_json::from_str(&audit).unwrap();
+        let audit = release.answer("audit_limit_1000.json");
         let last = audit["entries"].as_array().unwrap().last().unwrap();
         let stopped: Timestamp = last["time"].as_str().unwrap().parse().unwrap();
         let mut unpacked = Self {
@@ -63,7 +62,7 @@ impl ReleasedCluster {
 
     /// Unpacks the four nodes of the newest release, without starting them.
     pub fn newest() -> Self {
-        Self::stopped(Release::of(FIFTH))
+        Self::stopped(Release::of(SIXTH))
     }
 
     /// Starts the four nodes from their data folders.
@@ -131,7 +130,12 @@ impl ReleasedCluster {
         })
         .await;
         let mut lost = Vec::new();
-        let changes = &[changes, &[answers::CORRECTED]].concat();
+        let corrected = if release.is(FIFTH) {
+            answers::CORRECTED
+        } else {
+            &[]
+        };
+        let changes = &[changes, &[corrected]].concat();
         let answers = release.answers();
         assert!(answers.len() > 100, "{}", answers.len());
         for (path, then) in answers {
@@ -277,7 +281,12 @@ async fn nodes_with_the_data_of_a_release_give_the_same_answers() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
-    for release in Release::all() {
+    let snapshots = Release::all()
+        .into_iter()
+        .map(|release| (release, "state.snapshot"));
+    for (release, snapshot) in
+        snapshots.chain(Release::since(SIXTH).map(|release| (release, "state.aegis")))
+    {
         let files = [
             "c/operator",
             "c/genesis.json",
@@ -297,14 +306,14 @@ async fn the_snapshot_of_a_release_restores_to_the_same_answers() {
         released.run(&[&rebuild[..], &one_node, &["--host", &host]].concat());
         fs::copy(old.join("seat-key.pem"), node.join("seat-key.pem")).unwrap();
         // The list of orders to erase texts and the drafts are beside the snapshot, so the restore reads them too.
-        let snapshot = released.release.path("state.snapshot");
+        let snapshot = released.release.path(snapshot);
         released.run(&["snapshot", "status", &snapshot]);
         released.run(&["snapshot", "restore", &snapshot, "--to", "node-1/node.toml"]);
         released.cluster.start_all_with(released.clock.rule());
         released.cluster.ready().await;
         if released.release.is_at_least(FOURTH) {
             let mut changes = vec![RESTORE_OF_FOURTH, RESTORE, TIME];
-            if released.release.is(FIFTH) {
+            if released.release.is_at_least(FIFTH) {
                 changes.insert(0, RESTORE_OF_FIFTH);
             }
             released.assert_same_answers(&changes).await;
