@@ -65,7 +65,7 @@ test-rest: test-deps mdbook ## Run the tests that `make test` leaves out
 
 .PHONY: test-levels
 test-levels: deps ## Run the tests of the ledger and the API at each released level
-	for level in 1 2 5 6 7; do AEGIS_TEST_LEVEL=$$level scripts/cargo test $(DEV) --test ledger --test api --test fronts; done
+	for level in 1 2 5 6 7 8; do AEGIS_TEST_LEVEL=$$level scripts/cargo test $(DEV) --test ledger --test api --test fronts; done
 
 .PHONY: frameworks-test
 frameworks-test: build ## Run the recipes for OpenAI Agents, pydantic-ai and LangGraph in the real frameworks

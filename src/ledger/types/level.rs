@@ -146,6 +146,7 @@
 //!
 //! | | level 7 | level 8 |
 //! | --- | --- | --- |
+//! | first release | | bd287e7 |
 //! | a majority of those present, at a threshold of one half | is at least half | is more than half |
 //! | numbers in the labels of a narrowed election | are compared as inexact floats | are compared with all digits |
 //! | the caller of a forwarded request | is the word of the forwarding node | is checked by the leader |
@@ -255,13 +256,15 @@ pub enum Level {
     /// Lets seats contest a vote that was cut short, takes fewer entries on the leader's word, and ends a right
     /// everywhere at once.
     Seven,
-    /// Is not released yet, and takes all new rules and formats.
+    /// Checks the callers of forwarded requests, and corrects the majority of those present.
     Eight,
+    /// Is not released yet, and takes all new rules and formats.
+    Nine,
 }
 
 impl Level {
     /// All levels that this version knows.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::One,
         Self::Two,
         Self::Three,
@@ -270,11 +273,12 @@ impl Level {
         Self::Six,
         Self::Seven,
         Self::Eight,
+        Self::Nine,
     ];
     /// The highest level that this version knows.
-    pub const LATEST: Self = Self::Eight;
+    pub const LATEST: Self = Self::Nine;
     /// The highest level to which clusters rise automatically. New clusters begin with it.
-    pub const OFFERED: Self = Self::Eight;
+    pub const OFFERED: Self = Self::Nine;
 
     /// The number that users and other nodes see.
     #[must_use]
@@ -288,6 +292,7 @@ impl Level {
             Self::Six => 6,
             Self::Seven => 7,
             Self::Eight => 8,
+            Self::Nine => 9,
         }
     }
 

@@ -8,7 +8,7 @@ use crate::faults::Fault;
 use crate::lies::Lie;
 
 /// The released levels before the newest one.
-const OLDER_LEVELS: [u32; 5] = [1, 2, 5, 6, 7];
+const OLDER_LEVELS: [u32; 6] = [1, 2, 5, 6, 7, 8];
 
 #[derive(Clone, Debug)]
 pub struct Plan {
